@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/demo/demomessages.h"
 #include "app/demo/demomoves.h"
-#include "model/clusterstatement.h"
 #include "model/durability/serverrecord.h"
+#include "model/readiness/clusterstatement.h"
 
 namespace baton {
 

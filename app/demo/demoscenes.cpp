@@ -4,7 +4,7 @@
 #include "app/demo/demoscript.h"
 
 #include "model/planning/plan/plan.h"
-#include "model/recovery.h"
+#include "model/planning/recovery.h"
 
 namespace baton {
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "model/analysis/codes.h"
-#include "model/policy.h"
 #include "model/topology/fleet.h"
+#include "model/topology/policy.h"
 
 #include <QList>
 

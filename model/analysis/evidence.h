@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/analysis/phrase.h"
-#include "model/time.h"
+#include "model/base/time.h"
 #include "model/topology/fleet.h"
 #include "model/topology/instancekey.h"
 

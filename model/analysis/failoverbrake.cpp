@@ -3,7 +3,7 @@
 #include "model/analysis/failoverbrake.h"
 
 #include "model/analysis/facts.h"
-#include "model/recovery.h"
+#include "model/planning/recovery.h"
 #include "model/topology/fleet.h"
 
 #include <algorithm>

@@ -3,11 +3,11 @@
 #pragma once
 
 #include "model/analysis/evidence.h"
+#include "model/base/time.h"
+#include "model/base/writetrouble.h"
 #include "model/binlog/coordinates.h"
 #include "model/durability/durabilitypolicy.h"
-#include "model/time.h"
 #include "model/topology/instancekey.h"
-#include "model/writetrouble.h"
 
 #include <QList>
 #include <QString>

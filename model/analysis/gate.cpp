@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/gate.h"
 
-#include "model/admission.h"
+#include "model/analysis/admission.h"
 #include "model/analysis/analyzer.h"
+#include "model/analysis/isolation.h"
 #include "model/durability/lastcommit.h"
-#include "model/isolation.h"
 #include "model/planning/failover/restartingreplicas.h"
 
 #include <algorithm>

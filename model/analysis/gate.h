@@ -5,8 +5,8 @@
 #include "model/analysis/failoverbrake.h"
 #include "model/analysis/finding.h"
 #include "model/analysis/phrase.h"
-#include "model/policy.h"
-#include "model/time.h"
+#include "model/base/time.h"
+#include "model/topology/policy.h"
 
 #include <QString>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/writetrouble.h"
+#include "model/base/writetrouble.h"
 
 #include <QList>
 #include <QStringList>

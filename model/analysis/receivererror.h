@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/clienttrouble.h"
+#include "model/base/clienttrouble.h"
 #include "model/topology/instance.h"
 
 #include <algorithm>

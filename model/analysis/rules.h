@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/analysis/finding.h"
-#include "model/policy.h"
+#include "model/topology/policy.h"
 
 #include <QStringList>
 

@@ -4,7 +4,7 @@
 
 namespace baton {
 
-// The words of the program itself, in the order of its usage. server/cli/owncommands.cpp binds a function to each name.
+// The words of the program itself, in the order of its usage. server/cli/tools/owncommands.cpp binds a function to each name.
 // clang-format off
 std::vector<CommandSpec> wordRows() // NOLINT(readability-function-size): one table
 {

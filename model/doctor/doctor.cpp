@@ -4,7 +4,7 @@
 
 #include "model/doctor/subject.h"
 #include "model/durability/eligibility.h"
-#include "model/readiness.h"
+#include "model/readiness/readiness.h"
 #include "model/text/nearestword.h"
 #include "model/topology/semisyncdefects.h"
 

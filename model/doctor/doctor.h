@@ -2,14 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/base/proxyfacts.h"
 #include "model/doctor/check.h"
 #include "model/doctor/cure.h"
 #include "model/doctor/serverconfig.h"
 #include "model/durability/protection.h"
-#include "model/policy.h"
-#include "model/proxyfacts.h"
-#include "model/serverproblems.h"
+#include "model/readiness/serverproblems.h"
 #include "model/topology/fleet.h"
+#include "model/topology/policy.h"
 
 namespace baton {
 

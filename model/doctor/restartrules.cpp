@@ -5,7 +5,7 @@
 #include "model/analysis/analyzer.h"
 #include "model/doctor/subject.h"
 #include "model/planning/completehistory.h"
-#include "model/readonlyrights.h"
+#include "model/topology/readonlyrights.h"
 
 namespace baton::doctor {
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "model/jobs/job.h"
-#include "model/policy.h"
 #include "model/topology/fleet.h"
+#include "model/topology/policy.h"
 
 namespace baton {
 

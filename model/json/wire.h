@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/base/time.h"
 #include "model/binlog/coordinates.h"
 #include "model/json/jsonwriter.h"
-#include "model/policy.h"
-#include "model/time.h"
 #include "model/topology/instancekey.h"
+#include "model/topology/policy.h"
 
 #include <QJsonValue>
 #include <QList>

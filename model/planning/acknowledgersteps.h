@@ -4,7 +4,7 @@
 
 #include "model/durability/serverrecord.h"
 #include "model/planning/plan/planwriter.h"
-#include "model/policy.h"
+#include "model/topology/policy.h"
 
 namespace baton {
 

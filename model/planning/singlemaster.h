@@ -7,7 +7,7 @@
 
 namespace baton {
 
-// The rule that a cluster has one writable master. server/steps/writegate.h applies it to the servers.
+// The rule that a cluster has one writable master. server/steps/writes/writegate.h applies it to the servers.
 
 /// The reachable replicas of `master`, and those that have just left it: the servers that anybody would promote in its place.
 QList<Peer> peersBelow(const Cluster &cluster, const InstanceKey &master);

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/policy.h"
-#include "model/result.h"
+#include "model/base/result.h"
 #include "model/topology/fleet.h"
+#include "model/topology/policy.h"
 
 #include <QList>
 #include <optional>

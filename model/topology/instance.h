@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/base/time.h"
 #include "model/binlog/coordinates.h"
 #include "model/durability/sharedrecord.h"
-#include "model/time.h"
 #include "model/topology/instancekey.h"
 #include "model/topology/serverversion.h"
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/base/time.h"
+#include "model/base/writetrouble.h"
 #include "model/binlog/coordinates.h"
-#include "model/time.h"
-#include "model/writetrouble.h"
 
 #include <QMap>
 #include <QString>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/time.h"
+#include "model/base/time.h"
 #include "server/api/auth/certificateguard.h"
 #include "server/core/tlsfiles.h"
 

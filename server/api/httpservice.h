@@ -3,9 +3,9 @@
 #pragma once
 
 #include "model/api/operation.h"
+#include "model/base/result.h"
 #include "model/json/wire.h"
-#include "model/policy.h"
-#include "model/result.h"
+#include "model/topology/policy.h"
 #include "server/api/auth/accessguard.h"
 #include "server/api/auth/certificateguard.h"
 #include "server/api/edge/http.h"

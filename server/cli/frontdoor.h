@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/topology/fleet.h"
-#include "server/cli/arguments.h"
+#include "server/cli/arguments/arguments.h"
 #include "server/mysql/session.h"
 
 #include <QStringList>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/policy.h"
-#include "model/result.h"
+#include "model/base/result.h"
+#include "model/topology/policy.h"
 #include "server/core/serveraccount.h"
 
 #include <QHash>

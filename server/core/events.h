@@ -5,8 +5,8 @@
 #include "model/analysis/finding.h"
 #include "model/analysis/gate.h"
 #include "model/planning/plan/plan.h"
-#include "model/readiness.h"
-#include "model/recovery.h"
+#include "model/planning/recovery.h"
+#include "model/readiness/readiness.h"
 #include "model/topology/fleet.h"
 
 #include <QStringList>

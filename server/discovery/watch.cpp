@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/discovery/watch.h"
 
-#include "model/policy.h"
+#include "model/topology/policy.h"
 #include "server/core/log.h"
 #include "server/core/process.h"
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/gtid/errantgtids.h"
 #include "model/gtid/missingtransactions.h"
-#include "model/policy.h"
 #include "model/topology/identity.h"
+#include "model/topology/policy.h"
 #include "model/topology/stalledreplicas.h"
 #include "server/core/log.h"
 #include "server/discovery/electedprimary.h"

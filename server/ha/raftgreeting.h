@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/isolation.h"
+#include "model/analysis/isolation.h"
 #include "server/ha/nodereport.h"
 #include "server/store/raft/replicatedstore.h"
 #include "server/store/tables/nodetable.h"

@@ -5,9 +5,9 @@
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/singlemaster.h"
 #include "server/core/log.h"
-#include "server/steps/matching.h"
-#include "server/steps/sqlthreadwatch.h"
-#include "server/steps/writegate.h"
+#include "server/steps/replication/matching.h"
+#include "server/steps/replication/sqlthreadwatch.h"
+#include "server/steps/writes/writegate.h"
 
 #include <condition_variable>
 #include <mutex>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/planning/plan/plan.h"
-#include "model/policy.h"
+#include "model/topology/policy.h"
 #include "server/core/events.h"
 #include "server/plans/durabilityrecords.h"
 #include "server/steps/serversteps.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/proxyfacts.h"
-#include "model/publishedmaster.h"
+#include "model/base/proxyfacts.h"
+#include "model/publishing/publishedmaster.h"
 
 #include <functional>
 #include <memory>

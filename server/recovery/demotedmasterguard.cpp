@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/demotedmasterguard.h"
 
-#include "model/clienttrouble.h"
+#include "model/base/clienttrouble.h"
 #include "server/mysql/servererror.h"
 
 namespace baton {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/topology/fleet.h"
-#include "server/steps/endwriting.h"
+#include "server/steps/writes/endwriting.h"
 
 #include <condition_variable>
 #include <functional>

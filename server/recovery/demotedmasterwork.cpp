@@ -15,12 +15,12 @@
 #include "server/plans/repairrecords.h"
 #include "server/recovery/recoverer.h"
 #include "server/recovery/recoveryrecord.h"
-#include "server/steps/clientsessions.h"
-#include "server/steps/disabledevents.h"
-#include "server/steps/endwriting.h"
-#include "server/steps/startupreadonly.h"
-#include "server/steps/waitingsteps.h"
-#include "server/steps/writegate.h"
+#include "server/steps/replication/waitingsteps.h"
+#include "server/steps/sessions/clientsessions.h"
+#include "server/steps/writes/disabledevents.h"
+#include "server/steps/writes/endwriting.h"
+#include "server/steps/writes/startupreadonly.h"
+#include "server/steps/writes/writegate.h"
 
 namespace baton {
 

@@ -3,7 +3,7 @@
 #include "server/recovery/failover.h"
 
 #include "model/planning/failover/planners.h"
-#include "server/steps/disabledevents.h"
+#include "server/steps/writes/disabledevents.h"
 
 #include <thread>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/failuremonitor.h"
 
-#include "model/admission.h"
+#include "model/analysis/admission.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/failover/planners.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/analysis/finding.h"
-#include "model/recovery.h"
+#include "model/planning/recovery.h"
 #include "server/core/mailbox.h"
 
 #include <QHash>

@@ -5,8 +5,8 @@
 #include "model/gtid/divergence.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/switchover/heldtraffic.h"
-#include "server/steps/clientsessions.h"
-#include "server/steps/handover.h"
+#include "server/steps/sessions/clientsessions.h"
+#include "server/steps/writes/handover.h"
 
 #include <thread>
 

@@ -5,7 +5,7 @@
 #include "server/core/log.h"
 #include "server/mysql/remedies.h"
 #include "server/recovery/recoverer.h"
-#include "server/steps/waitingsteps.h"
+#include "server/steps/replication/waitingsteps.h"
 
 namespace baton {
 

@@ -11,7 +11,7 @@
 #include "model/topology/fedmasters.h"
 #include "server/core/log.h"
 #include "server/recovery/failover.h"
-#include "server/steps/freshlook.h"
+#include "server/steps/checks/freshlook.h"
 
 namespace baton {
 

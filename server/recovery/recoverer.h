@@ -8,7 +8,7 @@
 #include "server/plans/planclaims.h"
 #include "server/recovery/demotedmasters.h"
 #include "server/recovery/recoverydelegate.h"
-#include "server/steps/endwriting.h"
+#include "server/steps/writes/endwriting.h"
 #include "server/store/recoveries/recoverytable.h"
 #include "server/store/tables/audittable.h"
 

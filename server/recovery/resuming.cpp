@@ -4,8 +4,8 @@
 #include "model/planning/singlemaster.h"
 #include "server/core/log.h"
 #include "server/recovery/recoverer.h"
-#include "server/steps/handover.h"
-#include "server/steps/writegate.h"
+#include "server/steps/writes/handover.h"
+#include "server/steps/writes/writegate.h"
 
 #include <algorithm>
 

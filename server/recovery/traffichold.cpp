@@ -3,7 +3,7 @@
 #include "server/recovery/traffichold.h"
 
 #include "model/planning/switchover/heldtraffic.h"
-#include "server/steps/clientsessions.h"
+#include "server/steps/sessions/clientsessions.h"
 
 namespace baton {
 

@@ -4,8 +4,8 @@
 
 #include "server/core/mailbox.h"
 #include "server/publishing/trafficcontrol.h"
-#include "server/steps/proxiedsessions.h"
 #include "server/steps/serversteps.h"
+#include "server/steps/sessions/proxiedsessions.h"
 
 #include <thread>
 

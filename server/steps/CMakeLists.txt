@@ -1,7 +1,39 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 baton_add_library(baton_steps
-  SOURCES attaching.cpp backuplock.cpp binlogprogram.cpp cloning.cpp endwriting.cpp draining.cpp freshlook.cpp handover.cpp logfetching.cpp moving.cpp proxiedsessions.cpp replicationaccount.cpp roles.cpp savingtransactions.cpp serversteps.cpp disabledevents.cpp stopping.cpp tending.cpp unfinishedtransaction.cpp waitingsteps.cpp serverjobs.cpp clientsessions.cpp
-    logintrials.cpp masteraddress.cpp matching.cpp onlinedonor.cpp semisyncsettings.cpp servertrial.cpp sourcelist.cpp startupreadonly.cpp writegate.cpp lockholders.cpp sqlthreadwatch.cpp
-    waitingcommits.cpp
+  SOURCES
+    replication/attaching.cpp
+    sessions/backuplock.cpp
+    rebuild/binlogprogram.cpp
+    rebuild/cloning.cpp
+    writes/endwriting.cpp
+    replication/draining.cpp
+    checks/freshlook.cpp
+    writes/handover.cpp
+    replication/logfetching.cpp
+    replication/moving.cpp
+    sessions/proxiedsessions.cpp
+    replication/replicationaccount.cpp
+    writes/roles.cpp
+    rebuild/savingtransactions.cpp
+    serversteps.cpp
+    writes/disabledevents.cpp
+    replication/stopping.cpp
+    replication/tending.cpp
+    replication/unfinishedtransaction.cpp
+    replication/waitingsteps.cpp
+    serverjobs.cpp
+    sessions/clientsessions.cpp
+    checks/logintrials.cpp
+    replication/masteraddress.cpp
+    replication/matching.cpp
+    replication/onlinedonor.cpp
+    writes/semisyncsettings.cpp
+    checks/servertrial.cpp
+    replication/sourcelist.cpp
+    writes/startupreadonly.cpp
+    writes/writegate.cpp
+    sessions/lockholders.cpp
+    replication/sqlthreadwatch.cpp
+    sessions/waitingcommits.cpp
   LINK baton_discovery)

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "model/planning/plan/plan.h"
-#include "model/policy.h"
-#include "model/recovery.h"
+#include "model/planning/recovery.h"
+#include "model/topology/policy.h"
 #include "server/steps/serverjobs.h"
 
 #include <QJsonObject>

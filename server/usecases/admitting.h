@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/admission.h"
+#include "model/analysis/admission.h"
 #include "server/core/events.h"
 
 #include <functional>

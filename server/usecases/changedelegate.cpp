@@ -6,7 +6,7 @@
 #include "model/planning/changes/rejoining.h"
 #include "model/topology/skippedtransactions.h"
 #include "server/recovery/recoveryrecord.h"
-#include "server/steps/savingtransactions.h"
+#include "server/steps/rebuild/savingtransactions.h"
 
 namespace baton {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/notices.h"
+#include "model/publishing/notices.h"
 #include "server/plans/planclaims.h"
 #include "server/plans/serverclaims.h"
 #include "server/recovery/hooks.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/json/clusterjson.h"
-#include "model/policy.h"
+#include "model/topology/policy.h"
 #include "server/usecases/ports.h"
 
 namespace baton {

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/policy.h"
-#include "model/time.h"
+#include "model/base/time.h"
+#include "model/topology/policy.h"
 #include "server/usecases/ports.h"
 
 namespace baton {

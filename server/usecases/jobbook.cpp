@@ -9,7 +9,7 @@
 #include "server/mysql/heldrights.h"
 #include "server/mysql/remedies.h"
 #include "server/mysql/session.h"
-#include "server/steps/startupreadonly.h"
+#include "server/steps/writes/startupreadonly.h"
 #include "server/store/tables/keyvaluetable.h"
 
 #include <algorithm>

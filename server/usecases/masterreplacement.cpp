@@ -9,7 +9,7 @@
 #include "model/topology/fleetquestions.h"
 #include "server/recovery/failover.h"
 #include "server/recovery/plannedswitch.h"
-#include "server/steps/freshlook.h"
+#include "server/steps/checks/freshlook.h"
 
 #include <thread>
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/base/result.h"
 #include "model/planning/plan/plan.h"
-#include "model/recovery.h"
-#include "model/result.h"
+#include "model/planning/recovery.h"
 #include "model/topology/fleet.h"
 #include "server/core/events.h"
 #include "server/publishing/destinationsync.h"

@@ -7,7 +7,7 @@
 #include "server/core/mailbox.h"
 #include "server/discovery/names/hostnameresolver.h"
 #include "server/mysql/session.h"
-#include "server/steps/clientsessions.h"
+#include "server/steps/sessions/clientsessions.h"
 
 #include <functional>
 #include <memory>

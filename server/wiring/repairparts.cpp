@@ -3,7 +3,7 @@
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/repair/repairplan.h"
 #include "server/background/housekeeping/historyimport.h"
-#include "server/steps/tending.h"
+#include "server/steps/replication/tending.h"
 #include "server/wiring/services.h"
 
 namespace baton {

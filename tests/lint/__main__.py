@@ -18,6 +18,7 @@ def on_new_files(rule):
 RULES = (
     ("top-level", "only the known directories and files", layers.top_level),
     ("includes", "includes run one way, from the root of the repository", layers.includes),
+    ("model-order", "includes within model/ run one way", layers.model_order),
     ("links", "libraries link what they may include", layers.links),
     ("listed", "every C++ file is built", layers.listed),
     ("sizes", "no file above 600 lines", texts.sizes),

@@ -33,6 +33,15 @@ class Rules(unittest.TestCase):
         self.caught(layers.top_level, tree | {"20": "27177704\n"}, "20: ")
         self.caught(layers.top_level, tree | {"attic/b.h": HEADER}, "attic")
 
+    def test_the_model_has_an_order(self):
+        wrong = {"model/base/a.h": '#include "model/planning/b.h"\n'}
+        listed = {layers.MODEL_EXCEPTIONS: "# comment\nmodel/base/a.h model/planning/b.h\n"}
+        self.clean(layers.model_order, {"model/planning/b.h": '#include "model/base/a.h"\n', "model/CMakeLists.txt": ""})
+        self.clean(layers.model_order, wrong | listed)
+        self.caught(layers.model_order, wrong, "comes later")
+        self.caught(layers.model_order, listed, "is gone")
+        self.caught(layers.model_order, {"model/loose.h": HEADER}, "none of the directories")
+
     def test_includes_run_one_way(self):
         tree = {"model/a.h": HEADER, "server/store/b.h": '#include "model/a.h"\n', "server/mysql/c.h": HEADER,
                 "server/discovery/d.cpp": '#include "server/store/b.h"\n#include "server/discovery/d.h"\n',

@@ -9,6 +9,10 @@ from .sources import Problem, Source
 # Inside the server a room may include rooms of a lower rank, never its equals.
 RANKS = {"core": 0, "config": 1, "store": 2, "mysql": 2, "discovery": 3, "publishing": 3, "ha": 4, "steps": 5, "plans": 6,
          "recovery": 7, "usecases": 8, "background": 9, "api": 9, "cli": 9, "client": 8, "agents": 10, "main": 11}
+# A directory of model/ may include only those before it.
+MODEL_ORDER = ("base", "api", "text", "binlog", "topology", "gtid", "durability", "analysis", "planning", "json", "publishing", "jobs",
+               "readiness", "doctor", "assessment")
+MODEL_EXCEPTIONS = "tests/lint/modelorder.txt"
 INCLUDE = re.compile(r'^\s*#\s*include\s+"([^"]+)"')
 SYSTEM_INCLUDE = re.compile(r"^\s*#\s*include\s+<([^>]+)>")
 # model/ is values and decisions: no objects with identity, no input or output, no clock, no thread.
@@ -79,6 +83,25 @@ def includes(sources: list[Source]) -> list[Problem]:
             if why:
                 found.append(Problem(source.path, number, f'includes "{match[1]}": {why}'))
     return found
+
+
+def model_order(sources: list[Source]) -> list[Problem]:
+    allowed = {line for source in sources if source.path == MODEL_EXCEPTIONS for line in source.lines if not line.startswith("#")}
+    found, wrong = [], set()
+    for source in sources:
+        if not source.path.startswith("model/") or source.path == "model/CMakeLists.txt":
+            continue
+        directory = source.path.split("/")[1]
+        if directory not in MODEL_ORDER:
+            found.append(Problem(source.path, 0, "is in none of the directories of MODEL_ORDER"))
+            continue
+        later = tuple(f"model/{name}/" for name in MODEL_ORDER[MODEL_ORDER.index(directory) + 1:])
+        for number, line in enumerate(source.lines, 1):
+            if (match := INCLUDE.match(line)) and match[1].startswith(later):
+                wrong.add(pair := f"{source.path} {match[1]}")
+                if pair not in allowed:
+                    found.append(Problem(source.path, number, f'includes "{match[1]}", which comes later in MODEL_ORDER'))
+    return found + [Problem(MODEL_EXCEPTIONS, 0, f"remove '{pair}': that include is gone") for pair in sorted(allowed - wrong)]
 
 
 def links(sources: list[Source]) -> list[Problem]:

@@ -4,8 +4,8 @@
 
 #include "model/api/changecommands.h"
 #include "model/planning/plan/plan.h"
-#include "model/policy.h"
 #include "model/topology/fleet.h"
+#include "model/topology/policy.h"
 
 namespace baton {
 

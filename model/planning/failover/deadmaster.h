@@ -3,8 +3,8 @@
 #pragma once
 
 #include "model/planning/plan/plan.h"
-#include "model/policy.h"
 #include "model/topology/fleet.h"
+#include "model/topology/policy.h"
 
 #include <QList>
 

@@ -4,7 +4,7 @@
 
 #include "model/gtid/transactions.h"
 #include "model/planning/plan/plan.h"
-#include "model/policy.h"
+#include "model/topology/policy.h"
 
 namespace baton {
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/base/time.h"
 #include "model/planning/changes/changeorder.h"
-#include "model/time.h"
 
 #include <QJsonObject>
 #include <QList>

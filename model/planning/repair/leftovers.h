@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/durability/pendingrepair.h"
-#include "model/recovery.h"
+#include "model/planning/recovery.h"
 
 #include <QMap>
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/admission.h"
-#include "model/policy.h"
+#include "model/analysis/admission.h"
+#include "model/topology/policy.h"
 
 namespace baton {
 

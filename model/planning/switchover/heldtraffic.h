@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/base/proxyfacts.h"
 #include "model/planning/plan/plan.h"
-#include "model/policy.h"
-#include "model/proxyfacts.h"
+#include "model/topology/policy.h"
 
 namespace baton {
 

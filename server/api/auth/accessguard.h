@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/api/operation.h"
-#include "model/result.h"
+#include "model/base/result.h"
 #include "server/api/auth/failurelimit.h"
 #include "server/api/edge/http.h"
 #include "server/api/limitedlog.h"

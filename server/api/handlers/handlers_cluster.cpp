@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/text/topologytext.h"
 #include "model/topology/fleetquestions.h"
+#include "model/topology/topologytext.h"
 #include "server/api/handlers/handlers.h"
 
 namespace baton {

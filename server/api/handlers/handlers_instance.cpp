@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/clienttrouble.h"
+#include "model/base/clienttrouble.h"
 #include "model/topology/fleetquestions.h"
 #include "server/api/handlers/handlers.h"
 #include "server/core/log.h"

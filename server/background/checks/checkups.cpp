@@ -4,7 +4,7 @@
 
 #include "model/topology/fedmasters.h"
 #include "server/mysql/probe/configreader.h"
-#include "server/steps/binlogprogram.h"
+#include "server/steps/rebuild/binlogprogram.h"
 
 namespace baton {
 

@@ -5,8 +5,8 @@
 #include "model/durability/serverrecord.h"
 #include "server/mysql/logs/logcoverage.h"
 #include "server/recovery/hooktrial.h"
-#include "server/steps/servertrial.h"
-#include "server/steps/startupreadonly.h"
+#include "server/steps/checks/servertrial.h"
+#include "server/steps/writes/startupreadonly.h"
 
 namespace baton {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/readiness.h"
+#include "model/readiness/readiness.h"
 #include "server/background/repair/attempts.h"
 #include "server/core/mailbox.h"
 #include "server/mysql/session.h"

@@ -5,7 +5,7 @@
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
-#include "server/steps/clientsessions.h"
+#include "server/steps/sessions/clientsessions.h"
 
 namespace baton {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/housekeeping/backendsync.h"
 
-#include "model/admission.h"
+#include "model/analysis/admission.h"
 #include "model/topology/clusternaming.h"
 #include "model/topology/lostservers.h"
 #include "server/core/log.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/notices.h"
+#include "model/publishing/notices.h"
 #include "server/core/events.h"
 
 #include <QMap>

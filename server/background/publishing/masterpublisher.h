@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/readers.h"
+#include "model/publishing/readers.h"
 #include "server/core/events.h"
 #include "server/publishing/destinationsync.h"
 #include "server/publishing/hostlookups.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/publishedmaster.h"
-#include "model/readers.h"
+#include "model/publishing/publishedmaster.h"
+#include "model/publishing/readers.h"
 #include "server/core/mailbox.h"
 #include "server/store/decisions/decisionlog.h"
 

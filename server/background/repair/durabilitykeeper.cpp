@@ -9,10 +9,10 @@
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
 #include "server/plans/repairrecords.h"
-#include "server/steps/semisyncsettings.h"
-#include "server/steps/stopping.h"
-#include "server/steps/tending.h"
-#include "server/steps/waitingcommits.h"
+#include "server/steps/replication/stopping.h"
+#include "server/steps/replication/tending.h"
+#include "server/steps/sessions/waitingcommits.h"
+#include "server/steps/writes/semisyncsettings.h"
 
 namespace baton {
 

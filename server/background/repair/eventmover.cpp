@@ -5,7 +5,7 @@
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/plans/serverclaims.h"
-#include "server/steps/disabledevents.h"
+#include "server/steps/writes/disabledevents.h"
 #include "server/store/tables/keyvaluetable.h"
 
 #include <QJsonArray>

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/isolationfence.h"
 
-#include "model/readiness.h"
+#include "model/readiness/readiness.h"
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
-#include "server/steps/endwriting.h"
+#include "server/steps/writes/endwriting.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>

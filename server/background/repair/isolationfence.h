@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/isolation.h"
+#include "model/analysis/isolation.h"
 #include "server/background/repair/attempts.h"
 #include "server/core/events.h"
 #include "server/core/mailbox.h"

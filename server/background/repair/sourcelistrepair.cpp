@@ -4,9 +4,9 @@
 
 #include "model/gtid/transactions.h"
 #include "model/planning/changes/rejoining.h"
-#include "model/readiness.h"
+#include "model/readiness/readiness.h"
 #include "server/core/log.h"
-#include "server/steps/sourcelist.h"
+#include "server/steps/replication/sourcelist.h"
 
 #include <algorithm>
 

@@ -6,10 +6,10 @@
 #include "model/durability/eligibility.h"
 #include "model/topology/clusternaming.h"
 #include "model/topology/identity.h"
-#include "server/cli/doctorcommand.h"
 #include "server/cli/init/accountsetup.h"
 #include "server/cli/init/clustersearch.h"
 #include "server/cli/init/configtext.h"
+#include "server/cli/tools/doctorcommand.h"
 
 #include <QFile>
 #include <QFileInfo>

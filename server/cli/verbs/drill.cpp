@@ -5,7 +5,7 @@
 #include "model/text/quotedtext.h"
 #include "model/text/simpleduration.h"
 #include "server/cli/init/configfiles.h"
-#include "server/cli/reportcommand.h"
+#include "server/cli/tools/reportcommand.h"
 #include "server/cli/verbs/drillclient.h"
 #include "server/cli/verbs/service.h"
 #include "server/core/clock.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/result.h"
-#include "model/time.h"
+#include "model/base/result.h"
+#include "model/base/time.h"
 #include "server/core/serverconnection.h"
 #include "server/mysql/session.h"
 

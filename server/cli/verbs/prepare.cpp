@@ -4,12 +4,12 @@
 #include "model/json/jsontext.h"
 #include "model/json/jsonwriter.h"
 #include "model/text/simpleduration.h"
-#include "server/cli/doctorcommand.h"
 #include "server/cli/init/adminlogin.h"
 #include "server/cli/init/configfiles.h"
 #include "server/cli/init/configtext.h"
 #include "server/cli/init/missinggrants.h"
-#include "server/cli/proxycommand.h"
+#include "server/cli/tools/doctorcommand.h"
+#include "server/cli/tools/proxycommand.h"
 #include "server/cli/verbs/remedyrunner.h"
 
 #include <QJsonArray>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/discovery/probes/observing.h"
 
-#include "model/clienttrouble.h"
+#include "model/base/clienttrouble.h"
 #include "model/durability/lastcommit.h"
 #include "model/gtid/missingtransactions.h"
 #include "model/topology/stalledreplicas.h"

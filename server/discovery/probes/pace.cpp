@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/discovery/probes/pace.h"
 
-#include "model/policy.h"
+#include "model/topology/policy.h"
 
 namespace baton {
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/clienttrouble.h"
-#include "model/result.h"
+#include "model/base/clienttrouble.h"
+#include "model/base/result.h"
 #include "model/topology/instancekey.h"
 
 namespace baton {

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/recovery.h"
-#include "model/time.h"
+#include "model/base/time.h"
+#include "model/planning/recovery.h"
 #include "model/topology/instance.h"
 #include "server/store/raft/replicatedlog.h"
 #include "server/store/recoveries/plantable.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/planning/plan/plan.h"
-#include "model/recovery.h"
+#include "model/planning/recovery.h"
 
 namespace baton {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/analysis/gate.h"
-#include "model/recovery.h"
+#include "model/planning/recovery.h"
 #include "model/topology/fleet.h"
 #include "server/store/sql/database.h"
 

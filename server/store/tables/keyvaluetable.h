@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/publishedmaster.h"
+#include "model/publishing/publishedmaster.h"
 #include "server/store/decisions/decisionlog.h"
 #include "server/store/sql/database.h"
 #include "server/store/tables/recordkinds.h"

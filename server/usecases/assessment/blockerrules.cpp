@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The problems that stop a recovery, now or at the master's next failure, or that make it lose writes.
-#include "model/clusterstatement.h"
 #include "model/planning/singlemaster.h"
+#include "model/readiness/clusterstatement.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/skippedtransactions.h"
 #include "server/usecases/assessment/problemrules.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/admission.h"
+#include "model/analysis/admission.h"
 #include "model/durability/protection.h"
 #include "server/store/recoveries/analysistable.h"
 #include "server/store/tables/audittable.h"

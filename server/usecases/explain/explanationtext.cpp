@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/rules.h"
-#include "model/text/grouptext.h"
 #include "model/text/printable.h"
+#include "model/topology/grouptext.h"
 #include "model/topology/multisource.h"
 #include "server/usecases/assessment/assess.h"
 #include "server/usecases/explain/explaining.h"

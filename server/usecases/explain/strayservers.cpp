@@ -3,7 +3,7 @@
 #include "server/usecases/explain/strayservers.h"
 
 #include "model/durability/serverrecord.h"
-#include "model/notices.h"
+#include "model/publishing/notices.h"
 
 #include <algorithm>
 

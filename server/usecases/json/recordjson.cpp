@@ -3,11 +3,11 @@
 #include "server/usecases/json/recordjson.h"
 
 #include "model/analysis/rules.h"
-#include "model/clusterstatement.h"
 #include "model/json/clusterjson.h"
 #include "model/json/evidencejson.h"
 #include "model/json/findingjson.h"
 #include "model/json/recoveryjson.h"
+#include "model/readiness/clusterstatement.h"
 #include "server/recovery/findingviews.h"
 #include "server/usecases/assessment/assess.h"
 #include "server/usecases/json/detailsjson.h"

@@ -3,7 +3,7 @@
 #include "app/demo/demomoves.h"
 #include "app/session/servicewords.h"
 #include "app/state/facts.h"
-#include "model/clusterstatement.h"
+#include "model/readiness/clusterstatement.h"
 #include "tests/unit/app/storetest.h"
 
 #include <QFile>

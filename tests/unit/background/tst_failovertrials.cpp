@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/checks/failovertrials.h"
 #include "server/core/mailbox.h"
-#include "server/steps/servertrial.h"
+#include "server/steps/checks/servertrial.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"

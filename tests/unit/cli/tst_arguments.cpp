@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/cli/arguments.h"
+#include "server/cli/arguments/arguments.h"
 #include "tests/support/testmain.h"
 
 using namespace baton;

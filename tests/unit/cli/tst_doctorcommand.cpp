@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/cli/doctorcommand.h"
+#include "server/cli/tools/doctorcommand.h"
 #include "server/config/settings.h"
 #include "tests/support/handclock.h"
 #include "tests/support/memoryfleet.h"

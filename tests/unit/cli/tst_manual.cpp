@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/cli/manual.h"
+#include "server/cli/output/manual.h"
 
-#include "server/cli/command.h"
+#include "server/cli/commands/command.h"
 #include "tests/support/testmain.h"
 
 #include <QFile>

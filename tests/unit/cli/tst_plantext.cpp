@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/cli/plantext.h"
+#include "server/cli/output/plantext.h"
 #include "tests/support/testmain.h"
 
 using namespace baton;

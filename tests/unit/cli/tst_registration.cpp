@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/cli/registration.h"
+#include "server/cli/commands/registration.h"
 #include "server/store/schema/schema.h"
 #include "tests/support/testmain.h"
 

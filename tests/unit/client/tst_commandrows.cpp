@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/cli/command.h"
-#include "server/cli/help.h"
+#include "server/cli/commands/command.h"
+#include "server/cli/output/help.h"
 #include "server/client/clientcommands.h"
 #include "tests/support/testmain.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/doctor/doctor.h"
 #include "model/json/jsonwriter.h"
-#include "model/readiness.h"
+#include "model/readiness/readiness.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/testmain.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Replicas that cannot know whether the master lives, and failed questions that say nothing about it.
-#include "model/clienttrouble.h"
+#include "model/base/clienttrouble.h"
 #include "tests/unit/decisions/storywords.h"
 
 using namespace baton;

@@ -3,7 +3,7 @@
 #include "model/analysis/analyzer.h"
 #include "model/analysis/gate.h"
 #include "model/planning/failover/planners.h"
-#include "model/readiness.h"
+#include "model/readiness/readiness.h"
 #include "model/topology/fedmasters.h"
 #include "tests/unit/decisions/planscenario.h"
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/isolation.h"
-#include "model/readiness.h"
+#include "model/analysis/isolation.h"
+#include "model/readiness/readiness.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/testmain.h"
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/clusterstatement.h"
 #include "model/durability/serverrecord.h"
-#include "model/readiness.h"
+#include "model/readiness/clusterstatement.h"
+#include "model/readiness/readiness.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/testmain.h"
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/clusterstatement.h"
-#include "model/readiness.h"
-#include "model/readonlyrights.h"
+#include "model/readiness/clusterstatement.h"
+#include "model/readiness/readiness.h"
+#include "model/topology/readonlyrights.h"
 #include "tests/unit/decisions/planscenario.h"
 
 using namespace baton;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/changes.h"
 #include "model/planning/switchover/masterswitch.h"
-#include "model/readers.h"
+#include "model/publishing/readers.h"
 #include "model/topology/replicationfilters.h"
 #include "tests/unit/decisions/planscenario.h"
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
-#include "model/notices.h"
 #include "model/planning/failover/orderedrecovery.h"
+#include "model/publishing/notices.h"
 #include "model/topology/serverstatus.h"
 #include "model/topology/stalledreplicas.h"
 #include "tests/unit/decisions/planscenario.h"

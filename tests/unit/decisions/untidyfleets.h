@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/policy.h"
+#include "model/topology/policy.h"
 #include "tests/support/fleetbuilder.h"
 
 #include <random>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/durability/serverrecord.h"
-#include "model/policy.h"
+#include "model/topology/policy.h"
 #include "tests/support/fleetbuilder.h"
 
 namespace baton::test {

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/notices.h"
+#include "model/publishing/notices.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/testmain.h"
 

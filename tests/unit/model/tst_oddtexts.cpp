@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/base/time.h"
 #include "model/binlog/coordinates.h"
 #include "model/gtid/gtidset.h"
 #include "model/gtid/mariadbgtid.h"
 #include "model/text/quotedtext.h"
-#include "model/time.h"
 #include "model/topology/instancekey.h"
 #include "model/topology/serverversion.h"
 #include "tests/support/testmain.h"

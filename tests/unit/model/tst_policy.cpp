@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/policy.h"
+#include "model/topology/policy.h"
 #include "tests/support/testmain.h"
 
 using namespace baton;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/time.h"
+#include "model/base/time.h"
 #include "tests/support/testmain.h"
 
 using namespace baton;

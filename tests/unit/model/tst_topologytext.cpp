@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/text/topologytext.h"
+#include "model/topology/topologytext.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/model/healthyservers.h"
 

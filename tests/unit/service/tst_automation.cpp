@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/readiness.h"
+#include "model/readiness/readiness.h"
 #include "server/store/backup.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/memoryshop.h"

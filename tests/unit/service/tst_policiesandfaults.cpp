@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/cli/storedfleet.h"
+#include "server/cli/commands/storedfleet.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/policysite.h"
 

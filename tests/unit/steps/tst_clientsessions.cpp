@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/steps/clientsessions.h"
-#include "server/steps/disabledevents.h"
+#include "server/steps/sessions/clientsessions.h"
+#include "server/steps/writes/disabledevents.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"
 

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/steps/attaching.h"
-#include "server/steps/endwriting.h"
-#include "server/steps/moving.h"
-#include "server/steps/waitingsteps.h"
+#include "server/steps/replication/attaching.h"
+#include "server/steps/replication/moving.h"
+#include "server/steps/replication/waitingsteps.h"
+#include "server/steps/writes/endwriting.h"
 #include "tests/support/handclock.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"

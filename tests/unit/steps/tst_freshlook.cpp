@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/steps/freshlook.h"
+#include "server/steps/checks/freshlook.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/latch.h"
 #include "tests/support/testmain.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/steps/masteraddress.h"
+#include "server/steps/replication/masteraddress.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/steps/serverstage.h"
 

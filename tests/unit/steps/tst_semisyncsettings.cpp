@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/steps/semisyncsettings.h"
+#include "server/steps/writes/semisyncsettings.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/steps/moving.h"
-#include "server/steps/tending.h"
+#include "server/steps/replication/moving.h"
+#include "server/steps/replication/tending.h"
 #include "tests/support/handclock.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/discovery/fleetstate.h"
-#include "server/steps/freshlook.h"
+#include "server/steps/checks/freshlook.h"
 #include "server/usecases/changing.h"
 #include "tests/support/bothflavors.h"
 #include "tests/support/eventlog.h"

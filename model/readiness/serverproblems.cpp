@@ -1,0 +1,206 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/readiness/serverproblems.h"
+
+#include "model/planning/failover/deadmaster.h"
+#include "model/topology/readonlyrights.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using Problems = QList<ServerProblem>;
+
+bool isUpToDate(const Server &replica, const Policy &policy)
+{
+    const Instance &instance = replica.instance;
+    return replica.observation.valid() && instance.isReplicating() && instance.replication.sqlDelay == 0
+        && instance.lagSeconds.value_or(0) <= policy.reasonableLagSeconds;
+}
+
+/// Whether a server refuses new logins. Baton's open connections do not show that.
+bool refusesLogins(const Server &server, const Rehearsal &rehearsal)
+{
+    return !rehearsal.servers.value(server.key()).refusal.isEmpty();
+}
+
+/// The cluster as a failover would find it: the master is dead, and replicas that refuse new logins cannot be reached. Servers were probed
+/// at different moments, so a replica whose receiver runs is taken to have received everything, and one that keeps up to have applied it.
+Cluster withoutMaster(const Cluster &cluster, const ServerPtr &master, const Policy &policy, const Rehearsal &rehearsal)
+{
+    Cluster view = cluster;
+    for (ServerPtr &server : view.servers) {
+        Server changed = *server;
+        Replication &link = changed.instance.replication;
+        if (server == master || (link.master == master->key() && refusesLogins(*server, rehearsal))) {
+            changed.observation.contact = Contact::Unreachable;
+        } else if (link.master == master->key() && server->observation.valid() && link.ioThread == ThreadState::Running
+                   && !server->instance.isStalled()) {
+            link.retrievedGtid = master->instance.gtidExecuted;
+            link.read = master->instance.binlog;
+            if (isUpToDate(*server, policy)) {
+                changed.instance.gtidExecuted = master->instance.gtidExecuted;
+                link.executed = master->instance.binlog;
+            }
+        }
+        server = std::make_shared<const Server>(std::move(changed));
+    }
+    return view;
+}
+
+/// Whether at least one replica could testify that the master is dead.
+bool hasWitness(const Cluster &cluster, const InstanceKey &master)
+{
+    const QList<ServerPtr> replicas = cluster.replicasOf(master);
+    return std::any_of(replicas.cbegin(), replicas.cend(), [](const ServerPtr &one) {
+        return one->observation.valid() && !one->marks.downtime && !one->instance.isStalled()
+            && one->instance.replication.ioThread != ThreadState::Stopped;
+    });
+}
+
+ServerProblem warning(QStringView rule, const InstanceKey &server, const QString &why, const QString &remedy = {})
+{
+    return {rule, server, {Gate::Open, why, remedy}};
+}
+
+Problems refusalsOf(const QList<ServerPtr> &replicas, const Rehearsal &rehearsal, Gate gate)
+{
+    Problems refusals;
+    for (const ServerPtr &server : replicas) {
+        const QString why = rehearsal.servers.value(server->key()).refusal;
+        if (!why.isEmpty())
+            refusals << ServerProblem{
+                u"login",
+                server->key(),
+                {gate, QStringLiteral("%1 refuses new connections: %2").arg(server->key().toString(), why), {}}};
+    }
+    return refusals;
+}
+
+Problems problemsOfMaster(const Server &master, const ServerTrial &trial)
+{
+    Problems problems;
+    for (const QString &account : trial.ignoringReadOnly)
+        problems << warning(u"bypass-read-only", master.key(), warnOfAccount(account, master.instance));
+    if (trial.startsWritable)
+        problems << warning(
+            u"read-only-restart", master.key(),
+            QStringLiteral(
+                "%1 starts writable, so it could take a write when it returns after a failover: configure read_only=ON there")
+                .arg(master.key().toString()));
+    return problems;
+}
+
+Problems problemsOfVersions(const QList<ServerPtr> &replicas, const Server &successor)
+{
+    Problems problems;
+    for (const ServerPtr &replica : replicas) {
+        if (!replica->instance.isBinlogServer()
+            && std::is_lt(ServerVersion::compareMajor(successor.instance.version, replica->instance.version)))
+            problems << warning(
+                u"version", replica->key(),
+                QStringLiteral(
+                    "%1 runs a newer version: if it alone has the last transactions and %2 cannot apply them, it is promoted and the older servers are lost")
+                    .arg(replica->key().toString(), successor.key().toString()));
+    }
+    return problems;
+}
+
+/// Settings of the master's replicas that would lose a replica in a failover, or disturb it.
+Problems problemsOfReplicas(const QList<ServerPtr> &replicas, const Policy &policy, const Rehearsal &rehearsal)
+{
+    Problems problems;
+    for (const ServerPtr &replica : replicas) {
+        const InstanceKey &key = replica->key();
+        const ServerTrial trial = rehearsal.servers.value(key);
+        if (!trial.lockHolders.isEmpty())
+            problems << warning(
+                u"replication-stalled", key,
+                u"the SQL thread of %1 waits for a lock, which a failover may have to end: it is held by %2"_s.arg(
+                    key.toString(), trial.lockHolders));
+        if (trial.usesSourceList)
+            problems << warning(
+                u"source-list", key,
+                u"%1 has SOURCE_CONNECTION_AUTO_FAILOVER=1 and may choose another master during a failover "
+                u"(switch it off, as Baton does when it repoints a replica)"_s.arg(key.toString()));
+        if (!policy.pseudoGtid || replica->instance.usesGtid() || replicas.size() < 2)
+            continue;
+        if (!trial.reordering.isEmpty())
+            problems << warning(
+                u"commit-order", key,
+                u"%1 has %2: Pseudo-GTID cannot use its binlog, so a replica that is behind may be lost "
+                u"(preserve the commit order, or use GTID)"_s.arg(key.toString(), trial.reordering));
+        if (replica->instance.replication.hasFilters)
+            problems << warning(
+                u"filters", key,
+                u"%1 has replication filters: if they drop the Pseudo-GTID entries, a replica may be lost "
+                u"(check with last-pseudo-gtid -i %1)"_s.arg(key.toString()));
+    }
+    return problems;
+}
+
+Problems problemsOfSuccessor(const InstanceKey &successor, const ServerTrial &trial)
+{
+    Problems problems;
+    const QString name = successor.toString();
+    if (!trial.missingRights.isEmpty())
+        problems << ServerProblem{u"privileges",
+                                  successor,
+                                  {Gate::NoCandidate,
+                                   QStringLiteral("Baton's account lacks privileges to promote %1").arg(name),
+                                   trial.missingRights.join(QStringLiteral("; "))}};
+    for (const QString &account : trial.missingAccounts)
+        problems << warning(
+            u"replication-account", successor,
+            QStringLiteral("replicas could not log in to %1: it has no account '%2'").arg(name, account));
+    return problems;
+}
+
+} // namespace
+
+FailoverForecast forecastFailover(const Cluster &cluster, const ServerPtr &master, const Policy &policy,
+                                  const Rehearsal &rehearsal)
+{
+    const InstanceKey &key = master->key();
+    const QList<ServerPtr> replicas = cluster.replicasOf(key);
+    Problems problems;
+    if (!replicas.isEmpty() && !hasWitness(cluster, key)) {
+        const Phrases why = say("no-witness-left", {key.toString()});
+        problems << ServerProblem{
+            u"no-candidate", key, {Gate::EvidenceLacking, toText(why), {}, Duration::zero(), why, {}}};
+    }
+    Result<Plan> plan =
+        planDeadMaster(withoutMaster(cluster, master, policy, rehearsal), key, policy, PlanPhase::Whole, {});
+    problems << refusalsOf(replicas, rehearsal, plan.ok() ? Gate::Open : Gate::NoCandidate);
+    if (plan.ok())
+        problems << problemsOfMaster(*master, rehearsal.servers.value(key))
+                 << problemsOfVersions(replicas, *cluster.find(plan->successor))
+                 << problemsOfReplicas(replicas, policy, rehearsal)
+                 << problemsOfSuccessor(plan->successor, rehearsal.servers.value(plan->successor));
+    else
+        problems << ServerProblem{u"no-candidate", key, {Gate::NoCandidate, plan.error().message, {}}};
+    return {std::move(plan), problems};
+}
+
+QList<ServerProblem> problemsWithoutMarks(const Cluster &cluster, const Policy &policy, const Rehearsal &rehearsal,
+                                          const QList<ServerProblem> *known)
+{
+    Cluster view = cluster;
+    for (ServerPtr &server : view.servers) {
+        if (!server->marks.downtime && !server->marks.inMaintenance)
+            continue;
+        Server unmarked = *server;
+        unmarked.marks.downtime.reset();
+        unmarked.marks.inMaintenance = false;
+        server = std::make_shared<const Server>(std::move(unmarked));
+        known = nullptr;
+    }
+    const ServerPtr master = view.master();
+    if (known || !master || master->instance.group.isMember())
+        return known ? *known : Problems();
+    return forecastFailover(view, master, policy, rehearsal).problems;
+}
+
+} // namespace baton

@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/steps/sessions/waitingcommits.h"
+
+#include "server/steps/replication/tending.h"
+#include "server/steps/sessions/clientsessions.h"
+
+#include <thread>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool isDumpThread(const ServerSession &one)
+{
+    return one.command.startsWith(u"Binlog Dump");
+}
+
+bool isRequestOfBaton(const ServerSession &one)
+{
+    return one.statement == u"FLUSH GENERAL LOGS";
+}
+
+/// A session in a commit group can show many states, so only those count as safe that no committing session has.
+bool mayBeCommitting(const ServerSession &one)
+{
+    static const QStringList kReading{u"Sending data"_s, u"Writing to net"_s, u"User sleep"_s,
+                                      u"Creating sort index"_s};
+    const bool reads = one.statement.startsWith(u"SELECT", Qt::CaseInsensitive) && kReading.contains(one.state);
+    return !one.isServersOwn() && one.command != u"Sleep" && one.command != u"Killed" && !reads
+        && one.user != u"unauthenticated user";
+}
+
+} // namespace
+
+bool waitsBehindCommits(StepKind kind)
+{
+    using enum StepKind;
+    return kind == FlushLogs || kind == PurgeLogs || kind == InjectEmpty || kind == ReleaseCommits;
+}
+
+Status disconnectCommittingClients(Session &session, const ServerVersion &version)
+{
+    BATON_CHECK(checkNoXProtocolClient(session, version));
+    BATON_TRY(sessions, sessionsOf(session));
+    for (const ServerSession &one : std::as_const(sessions.list)) {
+        const bool commits = awaitsAcknowledgement(one) || one.state == u"waiting for handler commit";
+        if (commits && mayBeCommitting(one))
+            BATON_CHECK(killSession(session, one.id));
+    }
+    return Done{};
+}
+
+Status requestAcknowledgement(ServerJob &job)
+{
+    BATON_TRY(sessions, sessionsOf(job.link));
+    qint64 newestRequest = 0, newestDumpThread = 0;
+    for (const ServerSession &one : std::as_const(sessions.list)) {
+        if (isRequestOfBaton(one))
+            newestRequest = std::max(newestRequest, one.id);
+        else if (isDumpThread(one))
+            newestDumpThread = std::max(newestDumpThread, one.id);
+    }
+    // Each request keeps a connection until it is acknowledged. Only a replica that has reconnected since needs another one.
+    return newestRequest > newestDumpThread ? Status(Done{}) : releaseCommits(job).status;
+}
+
+Result<int> unblockBinaryLog(ServerJob &job)
+{
+    BATON_TRY(sessions, sessionsOf(job.link));
+    const QList<ServerSession> &all = sessions.list;
+    const auto leader = std::ranges::find_if(all, awaitsAcknowledgement);
+    if (leader == all.end() || leader->isServersOwn() || leader->seconds < 2)
+        return 0;
+    const auto hasReconnected = [&leader](const ServerSession &one) {
+        return isDumpThread(one) && one.seconds >= 1 && one.seconds <= leader->seconds;
+    };
+    const auto isBlockedRequest = [](const ServerSession &one) {
+        return isRequestOfBaton(one) && one.seconds >= 1 && !awaitsAcknowledgement(one);
+    };
+    if (std::ranges::none_of(all, hasReconnected) || std::ranges::none_of(all, isBlockedRequest))
+        return 0;
+    // The leader waits for its whole group, whose other clients get OK when it ends. So it is killed last, and only after all others.
+    int killed = 0;
+    for (const ServerSession &one : all) {
+        const bool isOwnQuery = one.user == sessions.account && one.seconds == 0;
+        if (one.id == leader->id || !mayBeCommitting(one) || isRequestOfBaton(one) || isOwnQuery)
+            continue;
+        BATON_CHECK(killSession(job.link, one.id));
+        ++killed;
+    }
+    BATON_CHECK(killSession(job.link, leader->id));
+    return killed + 1;
+}
+
+Result<bool> isSendingEvent(ServerJob &job)
+{
+    BATON_TRY(sessions, sessionsOf(job.link));
+    return std::ranges::any_of(sessions.list, [](const ServerSession &one) {
+        return isDumpThread(one) && (one.state == u"Writing to net" || one.state == u"Sending to client");
+    });
+}
+
+Result<bool> isReceivingData(ServerJob &job)
+{
+    constexpr Duration kWatchFor = 250ms;
+    constexpr qint64 kLeastBytes = 25'000;
+    const auto bytesReceived = [&job]() -> Result<qint64> {
+        const Answer answer = job.link.ask(u"SHOW GLOBAL STATUS LIKE 'Bytes_received'"_s);
+        return answer.error ? Result<qint64>(*answer.error) : answer.sets.value(0).number(u"Value");
+    };
+    BATON_TRY(before, bytesReceived());
+    std::this_thread::sleep_for(kWatchFor);
+    BATON_TRY(after, bytesReceived());
+    return after - before >= kLeastBytes;
+}
+
+} // namespace baton

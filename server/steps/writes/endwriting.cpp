@@ -1,0 +1,155 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/steps/writes/endwriting.h"
+
+#include "server/mysql/dialect.h"
+#include "server/steps/sessions/clientsessions.h"
+#include "server/steps/sessions/waitingcommits.h"
+#include "server/steps/writes/disabledevents.h"
+
+#include <future>
+
+namespace baton {
+
+namespace {
+
+constexpr Duration kMoment = 20ms;
+
+/// Sets read_only only if the server has the demoted master's server_id; on any other server the variable keeps its value.
+QString readOnlyIf(const Instance &demoted, bool withSuper, int patienceSeconds)
+{
+    const bool super = (withSuper && dialectFor(demoted.version).superReadOnly) || closesToAll(demoted.version);
+    const auto set = [&demoted](const QString &variable) {
+        const QString wanted = demoted.serverId == 0
+            ? QStringLiteral("1")
+            // Both values as words: where the variable is an enumeration (MariaDB 12), numbers are refused beside them.
+            : QStringLiteral(
+                  "IF(@@GLOBAL.server_id = %1, 'ON', IF(@@GLOBAL.%2 IN ('0', '1'), ELT(@@GLOBAL.%2 + 1, 'OFF', 'ON'),"
+                  " @@GLOBAL.%2))")
+                  .arg(demoted.serverId)
+                  .arg(variable);
+        return QStringLiteral("; SET GLOBAL %1 = %2").arg(variable, wanted);
+    };
+    // Both, for the reason that ReplicationWords::setReadOnly() gives.
+    return QStringLiteral("SET SESSION lock_wait_timeout = %1").arg(patienceSeconds)
+        + (super ? set(QStringLiteral("super_read_only")) : QString()) + set(QStringLiteral("read_only"));
+}
+
+/// Switches semi-sync off for a moment, because a session that was ended goes on waiting for its acknowledgement inside MySQL, and holds
+/// up read_only. It does so only if no client can hear of such a commit any more.
+void liftSemiSync(ServerJob &job, const std::future<Status> &pending, const InTheWay &inTheWay)
+{
+    const SemiSync &semiSync = job.instance.semiSync;
+    if (!job.look().ok() || !dialectFor(job.instance.version).semiSyncHoldsReadOnly || !semiSync.masterEnabled
+        || pending.wait_for(200ms) == std::future_status::ready)
+        return;
+    if (const Status unheard = disconnectCommittingClients(job.link, job.instance.version); !unheard.ok())
+        return inTheWay(unheard.error().message);
+    if (!job.link.execute(ReplicationWords::setSemiSyncMaster(semiSync.sourceWords, false)).ok())
+        return;
+    pending.wait_for(1s);
+    (void)job.link.execute(ReplicationWords::setSemiSyncMaster(semiSync.sourceWords, true));
+}
+
+/// Ends the sessions that the pending statement waits for, until it succeeds or gives up. Returns how many were ended.
+int clearTheWay(ServerJob &job, const std::future<Status> &pending, const InTheWay &inTheWay)
+{
+    constexpr Duration kSurelyClosed = 300ms; // then no new commit can begin, even if the server does not show that
+    int ended = 0;
+    Duration pause = kMoment;
+    while (pending.wait_for(pause) != std::future_status::ready) {
+        const auto commits = pause < kSurelyClosed ? Unacknowledged::SparedUntilClosed : Unacknowledged::Ended;
+        pause = std::min<Duration>(2 * pause, 1s);
+        const Result<EndedSessions> sessions = endClientSessions(job.link, job.instance.version, commits);
+        if (!sessions.ok())
+            continue;
+        ended += sessions->ended;
+        if (!sessions->remaining.isEmpty())
+            inTheWay(nameSessions(sessions->remaining));
+        else if (sessions->complete)
+            liftSemiSync(job, pending, inTheWay);
+    }
+    return ended;
+}
+
+/// An old master that was restored from an older copy needs a new server_id. It still has its host, its files and its history.
+/// Returns its present id then.
+std::optional<quint32> newIdOf(Session &link, const Instance &demoted)
+{
+    const bool isMariaDb = demoted.version.isMariaDb();
+    const Answer answer =
+        link.ask(QStringLiteral(
+                     "SELECT @@GLOBAL.server_id AS id, @@hostname AS host, @@datadir AS files, @@GLOBAL.%1 AS history")
+                     .arg(isMariaDb ? u"gtid_binlog_state" : u"server_uuid"));
+    const ResultSet says = answer.sets.value(0);
+    const bool isSame = !says.isEmpty() && says.text(u"host") == demoted.reportedHost
+        && says.text(u"files") == demoted.dataDirectory
+        && (isMariaDb ? says.text(u"history").contains(QStringLiteral("-%1-").arg(demoted.serverId))
+                      : says.text(u"history") == demoted.serverUuid);
+    return isSame && says.number(u"id") != demoted.serverId ? std::optional(quint32(says.number(u"id"))) : std::nullopt;
+}
+
+Status checkIsDemoted(Session &link, const Instance &demoted)
+{
+    const Answer answer = link.ask(QStringLiteral("SELECT @@GLOBAL.server_id AS id"));
+    if (answer.error)
+        return *answer.error;
+    const qint64 id = answer.sets.first().number(QStringLiteral("id"), 0);
+    if (demoted.serverId == 0 || id == demoted.serverId)
+        return Done{};
+    return Error{ErrorCode::Conflict,
+                 QStringLiteral("another server responds there now (server_id %1, not %2) and is left alone")
+                     .arg(id)
+                     .arg(demoted.serverId),
+                 0};
+}
+
+} // namespace
+
+bool saysReadOnly(Session &link)
+{
+    const Answer answer = link.ask(QStringLiteral("SELECT @@GLOBAL.read_only AS read_only"));
+    return !answer.error && !answer.sets.isEmpty() && answer.sets.first().flag(u"read_only");
+}
+
+bool closesToAll(const ServerVersion &version)
+{
+    return dialectFor(version).superReadOnly && version.isAtLeast(5, 7);
+}
+
+Result<WritingEnded> endWriting(Session &link, const Instance &demoted, std::unique_ptr<Session> another,
+                                bool withSuper, const InTheWay &inTheWay, int patienceSeconds)
+{
+    BATON_CHECK(link.open());
+    ServerJob job(demoted.key, std::move(another));
+    job.instance = demoted;
+    int ended = 0;
+    const auto makeReadOnly = [&](const Instance &server) -> Status {
+        std::future<Status> pending =
+            std::async(std::launch::async, [&link, statement = readOnlyIf(server, withSuper, patienceSeconds)] {
+                return link.execute(statement);
+            });
+        ended += clearTheWay(job, pending, inTheWay);
+        return pending.get();
+    };
+    BATON_CHECK(makeReadOnly(demoted));
+    if (const Status same = checkIsDemoted(link, demoted); !same.ok()) {
+        const std::optional<quint32> id =
+            same.error().code == ErrorCode::Conflict ? newIdOf(link, demoted) : std::nullopt;
+        if (!id)
+            return same.error();
+        Instance withNewId = demoted;
+        withNewId.serverId = *id; // the statement has changed nothing, since it names the old one
+        BATON_CHECK(makeReadOnly(withNewId));
+        BATON_CHECK(checkIsDemoted(link, withNewId));
+    }
+    const bool isCurrent = job.look().ok(); // the server is read-only in any case
+    QString text = QStringLiteral("made read-only");
+    if (ended > 0)
+        text += QStringLiteral("; %1 sessions that kept it from being so were ended").arg(ended);
+    if (const Status events = endEvents(job); !events.ok())
+        text += QStringLiteral("; a scheduled event is still on: %1").arg(events.error().message);
+    return WritingEnded{job.instance, text, true, isCurrent};
+}
+
+} // namespace baton

@@ -1,0 +1,206 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/steps/writes/handover.h"
+
+#include "server/mysql/servererror.h"
+#include "server/steps/replication/waitingsteps.h"
+#include "server/steps/sessions/clientsessions.h"
+#include "server/steps/writes/disabledevents.h"
+#include "server/steps/writes/endwriting.h"
+
+#include <thread>
+#include <utility>
+
+namespace baton {
+
+static constexpr QStringView kHoldName = u"'baton: holds writers'";
+
+bool isReadOnly(const Instance &instance, const Policy &policy)
+{
+    return instance.readOnly && (instance.superReadOnly || !policy.useSuperReadOnly);
+}
+
+/// Writes MariaDB's own tables to disk while clients still write. Locking all tables, as holdWriters() does, would do that
+/// first: done beforehand, the lock takes a fraction of a millisecond instead of 20 ms and more. (Measured on 10.11.)
+static void writeTablesOut(ServerJob &job)
+{
+    if (!job.instance.version.isMariaDb())
+        return;
+    const QString patience = QStringLiteral("SET SESSION lock_wait_timeout = ");
+    (void)job.link.execute(patience + QStringLiteral("1; BACKUP STAGE START; BACKUP STAGE FLUSH"));
+    (void)job.link.execute(QStringLiteral("BACKUP STAGE END"));
+    (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
+}
+
+StepOutcome awaitWriters(ServerJob &job, const Clock &clock, Deadline deadline)
+{
+    while (true) {
+        const Result<QStringList> writers = writersInTheWay(job.link, job.instance.version);
+        if (!writers.ok())
+            return failed(writers.error());
+        if (writers->isEmpty()) {
+            constexpr Duration kLongest = 3s;
+            if (!deadline.passed(clock.now() + kLongest))
+                writeTablesOut(job);
+            return {Done{}, QStringLiteral("no session's work would be interrupted")};
+        }
+        constexpr Duration kLook = 500ms; // what another look may take
+        if (deadline.passed(clock.now() + kLook))
+            return failed({ErrorCode::Conflict,
+                           QStringLiteral("%1 is in use: %2. Wait, or run the statement in parentheses, and try again")
+                               .arg(job.instance.key.toString(), nameSessions(*writers)),
+                           0});
+        std::this_thread::sleep_for(100ms);
+    }
+}
+
+/// The statement gives up after a second, the shortest time that servers allow, because no client can write while it waits for a lock.
+StepOutcome setReadOnly(ServerJob &job, const Policy &policy)
+{
+    if (isReadOnly(job.instance, policy))
+        return {Done{}, QStringLiteral("it was read-only already")};
+    const QString patience = QStringLiteral("SET SESSION lock_wait_timeout = ");
+    const QString statement = ReplicationWords(job.instance.version).setReadOnly(policy.useSuperReadOnly);
+    const Status done = job.link.execute(patience + QStringLiteral("1; ") + statement + QStringLiteral("; ") + patience
+                                         + QStringLiteral("DEFAULT"));
+    constexpr int kLockWaitTimeout = 1205;
+    if (done.ok() || done.error().native != kLockWaitTimeout)
+        return ended(done, QStringLiteral("made read-only"));
+    (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
+    return failed({ErrorCode::Conflict,
+                   QStringLiteral("%1 accepts writes as before, because a session holds a lock: %2")
+                       .arg(job.instance.key.toString(), whoHoldsLocks(job.link, job.instance.version)),
+                   0});
+}
+
+StepOutcome closeForHandover(ServerJob &job, const Policy &policy)
+{
+    const Status events = endEvents(job);
+    // After a lost connection the step may have been given up and undone meanwhile.
+    if (!events.ok() && isConnectionError(events.error().native))
+        return failed(events.error());
+    Policy strict = policy;
+    strict.useSuperReadOnly = policy.useSuperReadOnly || closesToAll(job.instance.version);
+    StepOutcome closed = setReadOnly(job, strict);
+    if (!closed.status.ok())
+        return closed;
+    if (const Status held = holdWriters(job); !held.ok())
+        return failed(held.error());
+    if (!events.ok())
+        closed.text += QStringLiteral("; a scheduled event is still on: %1").arg(events.error().message);
+    return closed;
+}
+
+/// On MySQL nothing is locked: super_read_only stops all accounts from 5.7 on, and in 5.6 the
+/// lock would wait for every session that reads.
+Status holdWriters(ServerJob &job)
+{
+    if (!job.instance.version.isMariaDb())
+        return Done{};
+    // Writes of accounts that ignore read_only may take long, and no other session can write while this lock waits for them:
+    // so it gives up after a second. If Baton's machine is lost, wait_timeout ends this session, and the lock with it.
+    const QString patience = QStringLiteral("SET SESSION lock_wait_timeout = ");
+    const Status locked =
+        job.link.execute(QStringLiteral("SET SESSION wait_timeout = 30; ") + patience
+                         + QStringLiteral("1; FLUSH TABLES WITH READ LOCK; ") + patience + QStringLiteral("DEFAULT"));
+    job.holdsWriters = locked.ok();
+    if (locked.ok()) {
+        // Tells endForeignHold() which session this is. Some versions of Galera refuse it.
+        (void)job.link.execute(QStringLiteral("DO GET_LOCK(%1, 0)").arg(kHoldName));
+        return locked;
+    }
+    (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
+    return locked.error().within(QStringLiteral("a session that ignores read_only writes on %1 (%2)")
+                                     .arg(job.instance.key.toString(), whoHoldsLocks(job.link, job.instance.version)));
+}
+
+Status freeWriters(ServerJob &job)
+{
+    return std::exchange(job.holdsWriters, false)
+        ? job.link.execute(QStringLiteral("UNLOCK TABLES; SET SESSION wait_timeout = DEFAULT"))
+        : Status(Done{});
+}
+
+Result<bool> endForeignHold(ServerJob &job, bool turnsAway)
+{
+    BATON_CHECK(job.look());
+    if (!job.instance.version.isMariaDb())
+        return false;
+    const Answer answer = job.link.ask(QStringLiteral("SELECT IS_USED_LOCK(%1) AS holder").arg(kHoldName));
+    if (answer.error)
+        return *answer.error;
+    const qint64 holder = answer.sets.first().number(QStringLiteral("holder"), 0);
+    if (holder <= 0)
+        return false;
+    if (turnsAway) {
+        (void)endIdleWriters(job.link, job.instance.version);
+        (void)endWaitingWriters(job.link);
+    }
+    BATON_CHECK(job.link.execute(QStringLiteral("KILL %1").arg(holder)));
+    return true;
+}
+
+QStringList endHeldWriters(ServerJob &job)
+{
+    if (!job.holdsWriters)
+        return {};
+    const QStringList idle = endIdleWriters(job.link, job.instance.version).valueOr({});
+    return idle + endWaitingWriters(job.link).valueOr({});
+}
+
+Result<QStringList> turnWritersAway(ServerJob &job, const Clock &clock, const QStringList &ended)
+{
+    constexpr Duration kQuiet = 1200ms; // applications look for their master every second
+    constexpr Duration kLongest = 3s;
+    // Sessions that are idle now would write here later.
+    QStringList all = ended;
+    if (job.holdsWriters)
+        all << endIdleWriters(job.link, job.instance.version).valueOr({});
+    Status looked = Done{};
+    const Deadline longest{clock.now() + kLongest};
+    for (Mono last = all.isEmpty() ? kNever : clock.now(); job.holdsWriters && !longest.passed(clock.now());) {
+        const Result<QStringList> more = endWaitingWriters(job.link);
+        if (!more.ok())
+            looked = more.error();
+        else if (!more->isEmpty())
+            last = clock.now();
+        all << more.valueOr({});
+        if (last == kNever || clock.now() - last > kQuiet)
+            break;
+        std::this_thread::sleep_for(20ms);
+    }
+    BATON_CHECK(freeWriters(job));
+    BATON_CHECK(looked);
+    all.removeDuplicates();
+    return all;
+}
+
+/// The server gives up before Baton's read timeout: the statement must not succeed after this step was undone.
+StepOutcome endWriting(ServerJob &job, const ServerJobs::Line &another, const Policy &policy)
+{
+    if (isReadOnly(job.instance, policy) && (job.instance.superReadOnly || !closesToAll(job.instance.version)))
+        return {Done{}, QStringLiteral("it was read-only already")};
+    constexpr int kLongest = 8;
+    const int patience = std::clamp(another.options.readTimeoutSeconds - 2, 1, kLongest);
+    QString inTheWay;
+    const Result<WritingEnded> fenced = endWriting(
+        job.link, job.instance, another.connect(), policy.useSuperReadOnly,
+        [&inTheWay](const QString &sessions) { inTheWay = sessions; }, patience);
+    (void)job.link.execute(QStringLiteral("SET SESSION lock_wait_timeout = DEFAULT"));
+    if (fenced.ok()) {
+        const Result<int> open = endOpenTransactions(job.link);
+        if (!open.ok())
+            return {Done{},
+                    QStringLiteral("%1; whether transactions are open is not known: %2")
+                        .arg(fenced->text, open.error().message)};
+        return {Done{},
+                *open == 0 ? fenced->text
+                           : QStringLiteral("%1; %2 open transactions were ended").arg(fenced->text).arg(*open)};
+    }
+    const QString why = inTheWay.isEmpty() ? fenced.error().message
+                                           : QStringLiteral("these sessions cannot be ended: %1").arg(inTheWay);
+    return failed({ErrorCode::Conflict,
+                   QStringLiteral("%1 accepts writes as before: %2").arg(job.instance.key.toString(), why), 0});
+}
+
+} // namespace baton
