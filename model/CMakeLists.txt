@@ -161,6 +161,20 @@ baton_add_library(baton_model
     api/operations_metrics.cpp
     api/operations_web.cpp
     json/metricsjson.cpp
-    assessment/assessment.cpp
-    assessment/wording.cpp
   ALONE analysis/structure.cpp)
+baton_joined(baton_assessment assessment
+  SOURCES
+    assessment/afterplan.cpp
+    assessment/assess.cpp
+    assessment/assessment.cpp
+    assessment/blockerrules.cpp
+    assessment/explainedrepairs.cpp
+    assessment/explaining.cpp
+    assessment/findingrules.cpp
+    assessment/planrules.cpp
+    assessment/preview.cpp
+    assessment/replicationtrouble.cpp
+    assessment/serverrules.cpp
+    assessment/strayservers.cpp
+    assessment/wording.cpp)
+target_sources(baton_model PRIVATE ${assessment})

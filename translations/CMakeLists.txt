@@ -8,4 +8,4 @@ qt_add_lrelease(baton_ui
   TS_FILES baton_en.ts baton_zh_CN.ts baton_zh_TW.ts
   QM_FILES_OUTPUT_VARIABLE catalogues)
 qt_add_resources(baton_ui baton_translations PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${catalogues})
-qt_add_resources(baton_ui baton_service_words PREFIX /i18n FILES service.tsv)
+qt_add_resources(baton_ui baton_service_words PREFIX /i18n FILES service.tsv verdicts.tsv)

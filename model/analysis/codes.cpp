@@ -264,12 +264,14 @@ QString describe(AnalysisCode code, const Facts &facts)
     if (code == AnalysisCode::WriteableReplica && !facts.writtenSince.isEmpty())
         return QStringLiteral(
                    "This old master has new writes: it was writable after a restart, or an account bypassed read_only. The newest "
-                   "such transactions are %1, and no other server has them. A rebuild saves them in a file "
-                   "first: detach-replica -i %2, then rebuild -i %2.")
+                   "such transactions are %1, and no other server has them. A rebuild deletes them, and says first whether "
+                   "it can save them: rebuild -i %2.")
             .arg(facts.writtenSince, facts.key.toString());
     if (code == AnalysisCode::DeadReplicationGroupMemberWithReplicas && facts.lastCheckValid)
         return QStringLiteral("The server has left group %1, so its %2 replicas get no new writes.")
             .arg(facts.groupName, QString::number(facts.countReplicas));
+    if (code == AnalysisCode::UnwritableMaster && facts.writeTrouble.text.isEmpty()) // the backend does not keep it
+        return QStringLiteral("The master responds and cannot write.");
     const auto *one = std::ranges::find(kSingleReplicaTexts, code, &OneReplicaRow::code);
     // Not QString::arg(), because a sentence may lack some of the placeholders.
     return (facts.countReplicas == 1 && one != kSingleReplicaTexts.end() ? one->sentence : rowOf(code).sentence)

@@ -40,7 +40,19 @@ struct GateVerdict {
     QString remedy;                      ///< what a person may do; may be empty
     Duration retryIn = Duration::zero(); ///< after this time the answer may be another one; zero: unknown
     Phrases whySaid{}, remedySaid{};     ///< the same as codes, for translations; empty where there is no code for it
+    ReasonCode reason{};                 ///< of a planner's refusal
     bool open() const { return gate == Gate::Open; }
+};
+
+inline GateVerdict refusedByPlanner(const Error &refusal)
+{
+    return {Gate::NoCandidate, refusal.message, {}, {}, {}, {}, refusal.reason};
+}
+
+/// A finding, and whether the gate lets it be recovered.
+struct FindingView {
+    Finding finding;
+    GateVerdict gate;
 };
 
 /// What the gates check besides the finding. Read again inside the transaction that registers the recovery.

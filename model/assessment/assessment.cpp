@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/assessment/assessment.h"
 
+#include "model/api/wholecommands.h"
+#include "model/base/jsonarray.h"
 #include "model/text/quotedtext.h"
 
 namespace baton {
@@ -9,15 +11,6 @@ namespace baton {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-QJsonValue wordingJson(const Wording &wording)
-{
-    if (wording.code.isEmpty())
-        return {};
-    return QJsonObject{{u"code"_s, wording.code.toString()},
-                       {u"args"_s, QJsonArray::fromStringList(wording.args)},
-                       {u"text"_s, toText(wording)}};
-}
 
 QJsonValue advisedCommandJson(const AdvisedCommand &command)
 {
@@ -31,23 +24,14 @@ QJsonValue advisedCommandJson(const AdvisedCommand &command)
                        {u"line"_s, shellLine(command)}};
 }
 
-template<typename T, typename Convert>
-QJsonArray mappedToJson(const QList<T> &list, Convert convert)
-{
-    QJsonArray array;
-    for (const T &one : list)
-        array << convert(one);
-    return array;
-}
-
 QJsonObject clusterProblemJson(const ClusterProblem &problem)
 {
     QJsonObject json = wordingJson(problem.what).toObject();
     json.insert(u"severity", toString(problem.severity));
-    json.insert(u"servers", mappedToJson(problem.servers, [](const InstanceKey &key) { return key.toString(); }));
-    json.insert(u"consequences", mappedToJson(problem.consequences, wordingJson));
+    json.insert(u"servers", arrayOf(problem.servers, [](const InstanceKey &key) { return key.toString(); }));
+    json.insert(u"consequences", arrayOf(problem.consequences, wordingJson));
     json.insert(u"action", wordingJson(problem.action));
-    json.insert(u"commands", mappedToJson(problem.commands, advisedCommandJson));
+    json.insert(u"commands", arrayOf(problem.commands, advisedCommandJson));
     json.insert(u"riskyCommand", problem.riskyCommand ? advisedCommandJson(*problem.riskyCommand) : QJsonValue());
     json.insert(u"price", wordingJson(problem.price));
     return json;
@@ -59,7 +43,7 @@ QJsonObject nextStepJson(const ClusterProblem &problem)
     for (const AdvisedCommand &command : problem.commands)
         lines << shellLine(command);
     return {{u"problem"_s, toText(problem.what)},
-            {u"consequences"_s, mappedToJson(problem.consequences, [](const Wording &one) { return toText(one); })},
+            {u"consequences"_s, arrayOf(problem.consequences, [](const Wording &one) { return toText(one); })},
             {u"action"_s, toText(problem.action)},
             {u"command"_s, lines.join(u'\n')},
             {u"riskyCommand"_s, problem.riskyCommand ? shellLine(*problem.riskyCommand) : QString()},
@@ -91,13 +75,55 @@ QString shellLine(const AdvisedCommand &command)
 
 QJsonObject toJson(const Assessment &assessment)
 {
-    return {{u"state"_s, toString(assessment.state())},
-            {u"problems"_s, mappedToJson(assessment.problems, clusterProblemJson)}};
+    const auto detachedJson = [](const Assessment::Detached &one) {
+        return QJsonObject{{u"server"_s, one.server.toString()}, {u"role"_s, one.role.toString()}};
+    };
+    return {{u"cluster"_s, assessment.cluster},
+            {u"alias"_s, assessment.alias},
+            {u"detached"_s, arrayOf(assessment.detached, detachedJson)},
+            {u"state"_s, toString(assessment.state())},
+            {u"problems"_s, arrayOf(assessment.problems, clusterProblemJson)}};
 }
 
 QJsonArray nextStepsJson(const Assessment &assessment)
 {
-    return mappedToJson(assessment.problems, nextStepJson);
+    return arrayOf(assessment.problems, nextStepJson);
+}
+
+QStringList nextStepLines(const QJsonValue &step, const std::function<QString(const QString &)> &complete)
+{
+    QStringList lines{withWholeCommands(step[u"problem"].toString())};
+    for (const QJsonValue consequence : step[u"consequences"].toArray())
+        lines << u"  Effect: "_s + withWholeCommands(consequence.toString());
+    if (const QString action = step[u"action"].toString(); !action.isEmpty())
+        lines << u"  Next: "_s + action;
+    for (const QString &command : step[u"command"].toString().split(u'\n', Qt::SkipEmptyParts))
+        lines << u"  Run: "_s + complete(command);
+    if (const QString risky = step[u"riskyCommand"].toString(); !risky.isEmpty())
+        lines << u"  Otherwise: "_s + complete(risky) << u"    "_s + step[u"price"].toString();
+    else if (const QString obstacle = step[u"price"].toString(); !obstacle.isEmpty())
+        lines << u"  Note: "_s + withWholeCommands(obstacle);
+    return lines;
+}
+
+QJsonValue wordingJson(const Wording &wording)
+{
+    if (wording.code.isEmpty())
+        return {};
+    const auto phraseJson = [](const Phrase &one) {
+        return QJsonObject{{u"code"_s, one.code}, {u"args"_s, QJsonArray::fromStringList(one.args)}};
+    };
+    return QJsonObject{{u"code"_s, wording.code.toString()},
+                       {u"said"_s, arrayOf(wording.said, phraseJson)},
+                       {u"args"_s, QJsonArray::fromStringList(wording.args)},
+                       {u"text"_s, toText(wording)}};
+}
+
+QJsonArray toJson(QList<Assessment> assessments)
+{
+    std::ranges::sort(assessments, {},
+                      [](const Assessment &one) { return std::tuple(one.state(), one.alias, one.cluster); });
+    return arrayOf(assessments, [](const Assessment &one) { return toJson(one); });
 }
 
 } // namespace baton

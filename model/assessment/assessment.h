@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/analysis/phrase.h"
+#include "model/base/time.h"
 #include "model/topology/instancekey.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QMap>
 #include <QStringList>
+#include <functional>
 #include <optional>
 
 namespace baton {
@@ -19,6 +22,8 @@ enum class ClusterState { Failed, NotReady, Warning, Ok };
 struct Wording {
     QStringView code{};
     QStringList args{};
+    Phrases said{}; ///< the first argument as codes, if it has some
+    bool operator==(const Wording &) const = default;
 };
 
 /// A verb of `baton`, or a command of the client.
@@ -27,6 +32,7 @@ struct AdvisedCommand {
     InstanceKey server{};
     QString cluster{};
     QMap<QString, QString> options{}; ///< by their names without dashes; a switch has an empty value
+    bool operator==(const AdvisedCommand &) const = default;
 };
 
 struct ClusterProblem {
@@ -36,13 +42,26 @@ struct ClusterProblem {
     Wording action{};                             ///< what a person must do; no code if the commands are all
     QList<AdvisedCommand> commands{};             ///< these lose no rows
     std::optional<AdvisedCommand> riskyCommand{}; ///< the second choice
-    Wording price{};                              ///< of the second choice
+    Wording price{};                              ///< of the second choice, or why there is none yet
     QList<Wording> consequences{};                ///< these need no step of their own
+    bool operator==(const ClusterProblem &) const = default;
 };
 
 /// The verdict on a cluster, or on one server. Clients show it, and add no judgement.
 struct Assessment {
+    /// A server that belongs to the cluster, and is outside its tree.
+    struct Detached {
+        InstanceKey server;
+        QStringView role; ///< `old-master`, `lost-replica` or `detached-replica`
+        bool operator==(const Detached &) const = default;
+    };
     QList<ClusterProblem> problems; ///< the most urgent first
+    QString cluster{}, alias{};
+    QList<Detached> detached{};
+    /// The servers that a plan is changing, and how long that plan may take in all. No alert is sent about them meanwhile.
+    QMap<InstanceKey, Duration> inPlans{};
+
+    bool operator==(const Assessment &) const = default;
     ClusterState state() const { return problems.isEmpty() ? ClusterState::Ok : problems.first().severity; }
 };
 
@@ -50,11 +69,21 @@ struct Assessment {
 QString toString(ClusterState state);
 /// English sentences; empty without a code.
 QString toText(const Wording &wording);
+/// The same without a capital letter and a full stop, to be a part of a sentence.
+QString toClause(const Wording &wording);
 QString shellLine(const AdvisedCommand &command);
 
 /// api.md describes the members.
 QJsonObject toJson(const Assessment &assessment);
+/// The worst first.
+QJsonArray toJson(QList<Assessment> assessments);
+/// Null without a code.
+QJsonValue wordingJson(const Wording &wording);
 /// The same problems as texts, for `nextSteps`.
 QJsonArray nextStepsJson(const Assessment &assessment);
+
+/// One of those for a terminal. `complete` can add flags to each command.
+QStringList nextStepLines(const QJsonValue &step,
+                          const std::function<QString(const QString &)> &complete = std::identity());
 
 } // namespace baton

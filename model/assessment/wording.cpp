@@ -67,11 +67,54 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"lost-replica", u"The replica %1 was lost in a failover, and does not replicate from the new master."},
     {u"lost-replica-cannot-rejoin", u"The replica %1 was lost in a failover, and cannot rejoin: %2"},
     {u"wrong-route", u"%1"},
-    {u"lost-transactions", u"The failover from %1 has lost %2, and nobody has acknowledged it."},
+    {u"lost-transactions", u"The failover from %1 has lost at least %2, and nobody has acknowledged it."},
     {u"hook-failed", u"%2, in the recovery of %1."},
     {u"job-paused", u"%1"},
     {u"record-unreadable", u"Baton cannot tell whether there are losses, failed hooks or paused jobs: %1"},
+    {u"not-probed", u"Baton has not probed %1 yet."},
+    {u"cannot-probe", u"%1 is running, but Baton cannot read its state."},
+    {u"detached-replica", u"The replica %1 is detached from its source."},
+    {u"promotion-unfinished", u"A failover has chosen %2 to replace %1, and has left the promotion to you, because "
+        "ApplyMySQLPromotionAfterMasterFailover is off."},
+    {u"failover-running", u"Baton is replacing %1 with %2."},
+    {u"switchover-running", u"A switchover from %1 to %2 is running."},
+    {u"rebuild-running", u"%1 is being rebuilt."},
+    {u"change-running", u"A change is running: %1"},
+    {u"plan-overdue", u"This plan has still not ended: %1"},
+    // Only in previews
+    {u"two-writers", u"More than one server is writable: %1."},
+    {u"leaves-cluster", u"%1 does not replicate in this cluster."},
+    {u"protected", u"The cluster is protected (%1)."},
+    {u"unprotected", u"The cluster is not protected."},
+    // Why a planner refuses
+    {u"unproven", u"the durability policy %1 allows no failover without proof that nothing is lost: %2"},
+    {u"would-lose", u"%1 is the best replica, and lacks %2"},
+    {u"above-loss-limit", u"%1 is the best replica, and would lose at least %2, which MaxLostTransactions forbids"},
+    {u"holders-down", u"the last commits of %1 may be only on replicas that do not respond (MaxLostTransactions is 0): %2"},
+    {u"holders-restarted", u"the last commits of %1 may have been lost in the restart of %2"},
+    {u"lost-gtids", u"%1 has lost GTIDs that its replicas have, so they miss what it has written since: %2"},
+    {u"strands-replicas", u"%1 replicates without GTID, so these replicas could not follow it: %2"},
+    {u"writable-replica", u"%1 is a writable replica, and somebody may have promoted it"},
+    {u"needs-rebuild", u"it has %3 that %2 lacks: %4"},
+    // Dangers of a change
+    {u"destroys", u"This deletes data on %1 permanently."},
+    {u"loses", u"This loses %1."},
+    {u"may-lose", u"This may lose transactions."},
+    {u"skips", u"%1 will lack the rows of the skipped transaction."},
+    {u"adds-writer", u"More than one server will be writable."},
+    {u"blocks-commits", u"Commits will wait."},
+    {u"stops-writes", u"Writes will stop."},
+    {u"allows-writes", u"%1 will accept writes."},
+    {u"ends-protection", u"The cluster will no longer be protected."},
+    {u"resets-replication", u"%1 will forget its source and its position."},
     // Actions
+    {u"await-plan", u"Wait, and do not change these servers by hand meanwhile."},
+    {u"check-plan", u"See in Baton's log which step or hook the plan waits for. If no Baton runs, start it: it finishes the plan, or rolls it back."},
+    {u"finish-promotion", u"Keep %1 down or read-only, and finish the promotion unless your hooks are about to."},
+    {u"catch-up-first", u"%1 is back, and is ahead of %2. Keep both read-only until %2 has caught up."},
+    {u"check-not-promoted", u"First make sure that no application uses it as the master."},
+    {u"fix-sql-error", u"Remove the cause on %1 with sql_log_bin=0, and then start replication."},
+    {u"find-binlogs", u"Move it below a server that still has the binary logs that it needs."},
     {u"remedy", u"%1"},
     {u"wait", u"Wait. Baton goes on by itself."},
     {u"ask-doctor", u"`baton doctor` has the details."},
@@ -95,28 +138,30 @@ constexpr auto kWordings = std::to_array<WordingRow>({
         "Make the other one read-only, with `%3` or `%4`. If they are separate on purpose, give each cluster its own alias."},
     {u"follow-new-master", u"If the applications use %2, move the replicas with `orchestrator-client -c relocate-replicas -i %1 -d %2`. "
         "Once %1 responds, run `baton rejoin %1 --to %2`."},
-    {u"await-rebuild", u"Wait while the rebuild hook runs. If it has succeeded and this message stays, run `%1`."},
+    {u"check-rebuild", u"The rebuild has failed or was interrupted; Baton's log has the reason. If you know that the copy is whole, run `%1`."},
     {u"rebuild-or-compare", u"Rebuild it. Or make sure that its data equals the master's, and then run `%1`."},
     {u"kill-server", u"If that lasts, stop it with kill -9. Do not kill its sessions, shut it down or switch semi-sync off: "
         "clients would be told that those commits have succeeded."},
     {u"keep-relay-log", u"If %1 still runs, restore the network to it. Otherwise start %2 first, or copy the relay log files of %1 to "
         "another directory before you start it: its start can delete the only copy of the last commits."},
     {u"configure-read-only", u"Make sure that its my.cnf has read_only=ON, and restart it while it is a replica."},
-    {u"rejoin-somewhere", u"If it has left a cluster, keep it read-only, and use: baton rejoin %1 --to MASTER"},
+    {u"rejoin-somewhere", u"If it has left a cluster, keep it read-only, and use `baton rejoin %1 --to MASTER`."},
     {u"recover-rows", u"Recover the rows that you need, then acknowledge the failover."},
     {u"replace-hook", u"Baton does not run it again. Do by hand what is still needed for today's master, then acknowledge the recovery."},
     // Prices
+    {u"not-possible-yet", u"`%1` is not possible yet: %2"},
+    {u"failover-may-lose", u"The failover that follows can lose the master's last writes."},
+    {u"failover-loses", u"The failover that follows loses at least %1."},
     {u"may-lose-rows", u"It can lose acknowledged rows, and leaves two masters if %1 still runs."},
     {u"may-add-master", u"It makes a second master if that cluster has one."},
     {u"deletes-data-again", u"It deletes all data there. Make sure first that the previous hook has ended."},
-    {u"deletes-data", u"It deletes all data there, including what only that server has. Without MySQL's clone plugin, it needs "
-        "RebuildOldMasterProcesses."},
+    {u"deletes-data", u"It deletes all data there, including what only that server has."},
 });
 // clang-format on
 
 } // namespace
 
-QString toText(const Wording &wording)
+QString toClause(const Wording &wording)
 {
     const auto *row = std::ranges::find(kWordings, wording.code, &WordingRow::code);
     Q_ASSERT(wording.code.isEmpty() || row != kWordings.end());
@@ -127,7 +172,13 @@ QString toText(const Wording &wording)
     QString text = parts.first().toString();
     for (const QStringView part : parts.mid(1))
         text.append(wording.args.value(part.front().digitValue() - 1)).append(part.mid(1));
-    if (row->text.back().isDigit() && !text.endsWith(u'.') && !text.endsWith(u';'))
+    return text;
+}
+
+QString toText(const Wording &wording)
+{
+    QString text = toClause(wording);
+    if (!text.isEmpty() && !text.endsWith(u'.') && !text.endsWith(u';'))
         text += u'.';
     static const QRegularExpression word(u"^[a-z]+ "_s); // the names of servers and commands keep their case
     return text.contains(word) ? text.replace(0, 1, text.front().toUpper()) : text;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QString>
+#include <QStringList>
 #include <optional>
 #include <utility>
 
@@ -22,14 +22,29 @@ enum class ErrorCode {
     Internal,   ///< a defect of ours
 };
 
+/// What a program decides by, instead of a message's text. api.md lists the codes that clients get.
+struct ReasonCode {
+    QString code{}; ///< empty if there is none
+    QStringList args{};
+    bool operator==(const ReasonCode &) const = default;
+};
+
 /// A failure in words, for a person. `native` is the MySQL client or server error number, 0 where there is none.
 struct Error {
     ErrorCode code = ErrorCode::Internal;
     QString message;
     int native = 0;
+    ReasonCode reason{};
 
     /// The same error with what was being done in front: "context: message".
-    Error within(const QString &context) const { return {code, context + QStringLiteral(": ") + message, native}; }
+    Error within(const QString &context) const
+    {
+        return {code, context + QStringLiteral(": ") + message, native, reason};
+    }
+    Error because(QStringView reasonCode, const QStringList &args = {}) const
+    {
+        return {code, message, native, {reasonCode.toString(), args}};
+    }
     friend bool operator==(const Error &, const Error &) = default;
 };
 

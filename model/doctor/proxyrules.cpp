@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/doctor/subject.h"
 #include "model/planning/switchover/heldtraffic.h"
+#include "model/text/quotedtext.h"
 
 namespace baton::doctor {
 
@@ -35,7 +36,8 @@ Verdict proxyRestart(const Subject &s)
     return Advice{
         QStringLiteral("If %1 is reloaded or restarted while Baton is down, it forgets the master, and writes stop.")
             .arg(proxies),
-        QStringLiteral("Load baton.lua in HAProxy, as this command shows: %1").arg(u"baton proxy haproxy CLUSTER"_s)};
+        QStringLiteral("Load baton.lua in HAProxy, as this command shows: %1")
+            .arg(u"baton proxy haproxy "_s + shellWord(s.all.cluster.alias))};
 }
 
 Verdict proxySocket(const Subject &s)

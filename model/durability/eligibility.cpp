@@ -23,6 +23,13 @@ ConfiguredDurability configuredDurability(const Cluster &cluster, const Policy &
     return found;
 }
 
+static bool holdsBackend(const Server &server, const Policy &policy)
+{
+    return policy.backendServer.isValid()
+        && (server.key() == policy.backendServer
+            || InstanceKey{server.observation.address, server.key().port} == policy.backendServer);
+}
+
 QString whyNoPolicy(const Cluster &cluster, const Server &master, const Policy &policy)
 {
     const Instance &instance = master.instance;
@@ -41,11 +48,7 @@ QString whyNoPolicy(const Cluster &cluster, const Server &master, const Policy &
         return u"%1 lacks a semi-sync plugin"_s.arg(name);
     if (!policy.applyPromotion)
         return u"ApplyMySQLPromotionAfterMasterFailover is off, so Baton does not make a new master writable"_s;
-    const auto isBackend = [&policy](const ServerPtr &server) {
-        return policy.backendServer.isValid()
-            && (server->key() == policy.backendServer
-                || InstanceKey{server->observation.address, server->key().port} == policy.backendServer);
-    };
+    const auto isBackend = [&policy](const ServerPtr &server) { return holdsBackend(*server, policy); };
     if (std::ranges::any_of(cluster.servers, isBackend))
         return u"it holds Baton's backend, so Baton could not store a decision while commits wait"_s;
     return {};
@@ -120,6 +123,17 @@ QList<ServerPtr> chooseAcknowledgers(QList<ServerPtr> replicas, const Server &ma
     if (record.acrossDataCenters && !std::ranges::all_of(replicas, isLocal))
         replicas.removeIf(isLocal);
     return replicas;
+}
+
+Status checkHoldsNoBackend(const Server &master, const Policy &policy)
+{
+    if (!holdsBackend(master, policy))
+        return Done{};
+    return Error{
+        ErrorCode::Conflict,
+        u"%1 holds Baton's backend, which Baton needs to replace a master. Move the backend to a server outside this cluster"_s
+            .arg(master.key().toString())}
+        .because(u"holds-backend");
 }
 
 } // namespace baton

@@ -47,4 +47,7 @@ QList<ServerPtr> chooseAcknowledgers(QList<ServerPtr> replicas, const Server &ma
 /// Whether it leaves out transactions by a setting that its replica status does not show.
 bool hasServerFilters(const Server &replica);
 
+/// An error for a master that Baton cannot replace, because it records each step there.
+Status checkHoldsNoBackend(const Server &master, const Policy &policy);
+
 } // namespace baton

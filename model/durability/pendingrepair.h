@@ -14,7 +14,7 @@ namespace baton {
 /// The settings that a plan or its rollback meant to give a server, and could not. The JSON is a stored format.
 struct PendingRepair {
     Wall since{};         ///< a plan that changes one of these settings after this time overrides it
-    InstanceKey master{}; ///< of the server's cluster; the repair is dropped when that is replaced
+    InstanceKey master{}; ///< of the server's cluster when the repair was stored
 
     /// The source that it should have, or an empty key for none. Not set if its source and its threads are left alone.
     std::optional<InstanceKey> source{};

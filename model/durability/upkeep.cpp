@@ -285,8 +285,10 @@ private:
                 inPhase(Phase::Unconfirmed),
                 u"%1 may have completed commits without an acknowledgement. Baton sets semi-sync again"_s.arg(m_name));
         if (hasUnknownClient(withOutsiders()))
-            return store(inPhase(Phase::Unconfirmed),
-                         u"%1 has a semi-sync client that Baton does not know"_s.arg(m_name));
+            return store(
+                inPhase(Phase::Unconfirmed),
+                u"%1 has a semi-sync client that is not in its record: a replica that has just left, or another program"_s
+                    .arg(m_name));
         return {};
     }
 

@@ -3,10 +3,12 @@
 #include "model/json/responsejson.h"
 
 #include "model/json/jsonwriter.h"
+#include "model/json/wire.h"
 
 namespace baton {
 
-static QByteArray response(QStringView code, const QString &message, const QByteArray &details)
+static QByteArray response(QStringView code, const QString &message, const QByteArray &details,
+                           const ReasonCode &reason = {})
 {
     JsonWriter out;
     out.beginObject();
@@ -14,13 +16,21 @@ static QByteArray response(QStringView code, const QString &message, const QByte
     out.text("Message", message);
     out.name("Details");
     details.isEmpty() ? out.null() : out.raw(details);
+    if (!reason.code.isEmpty()) {
+        out.name("Reason");
+        out.beginObject();
+        out.text("code", reason.code);
+        out.name("args");
+        writeTexts(out, reason.args);
+        out.endObject();
+    }
     out.endObject();
     return out.take();
 }
 
-QByteArray okResponse(const QString &message, const QByteArray &details)
+QByteArray okResponse(const QString &message, const QByteArray &details, const ReasonCode &reason)
 {
-    return response(u"OK", message, details);
+    return response(u"OK", message, details, reason);
 }
 
 QByteArray errorResponse(const QString &message, const QByteArray &details)
@@ -30,7 +40,7 @@ QByteArray errorResponse(const QString &message, const QByteArray &details)
 
 QByteArray errorResponse(const Error &error)
 {
-    return errorResponse(error.message);
+    return response(u"ERROR", error.message, {}, error.reason);
 }
 
 } // namespace baton

@@ -65,17 +65,19 @@ bool conflicts(const Claim &claim, const Plan &plan)
 bool blocks(const Claim &claim, const Plan &plan)
 {
     const bool fences = plan.order.command == kCloseCommand || plan.order.command == u"fence";
-    return plan.isChange() && !fences && !isOrderedByHolder(claim, plan.order.by) && conflicts(claim, plan);
+    return plan.isChange() && !fences && !isOrderedByHolder(claim, plan.order.claimHolder) && conflicts(claim, plan);
 }
 
-QString orderedByHolder(const QString &user, const QString &holder)
+ChangeOrder orderedByHolder(ChangeOrder order, const QString &user, const QString &holder)
 {
-    return u"%1 (%2)"_s.arg(user, holder);
+    order.by = u"%1 (%2)"_s.arg(user, holder);
+    order.claimHolder = holder;
+    return order;
 }
 
-bool isOrderedByHolder(const Claim &claim, const QString &by)
+bool isOrderedByHolder(const Claim &claim, const QString &holder)
 {
-    return by.endsWith(orderedByHolder({}, claim.holder));
+    return !holder.isEmpty() && holder == claim.holder;
 }
 
 } // namespace baton

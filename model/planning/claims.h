@@ -31,8 +31,8 @@ Error claimedError(const Claim &claim);
 bool conflicts(const Claim &claim, const Plan &plan);
 /// False for a recovery, which takes the servers that it needs, for fencing, and for the plans of the holder.
 bool blocks(const Claim &claim, const Plan &plan);
-/// ChangeOrder::by for the changes that a holder makes on behalf of `user`.
-QString orderedByHolder(const QString &user, const QString &holder);
-bool isOrderedByHolder(const Claim &claim, const QString &by);
+/// The order as the holder of a claim gives it for that user.
+ChangeOrder orderedByHolder(ChangeOrder order, const QString &user, const QString &holder);
+bool isOrderedByHolder(const Claim &claim, const QString &holder);
 
 } // namespace baton

@@ -23,10 +23,12 @@ Status checkHasOwnTransactions(const Server &server, const Instance &source)
     if (missing.count == 0)
         return Done{};
     return cannotPlan(
-        QStringLiteral("%1 lacks transactions that it once wrote and that %2 has (%3). A replica discards events with "
-                       "its own server_id, so it would never get them. Restart it with a new server_id, or rebuild "
-                       "it: rebuild -i %1")
-            .arg(server.key().toString(), source.key.toString(), missing.gtids));
+               QStringLiteral(
+                   "%1 lacks transactions that it once wrote and that %2 has (%3). A replica discards events with "
+                   "its own server_id, so it would never get them. Restart it with a new server_id, or rebuild "
+                   "it: rebuild -i %1")
+                   .arg(server.key().toString(), source.key.toString(), missing.gtids))
+        .because(u"needs-rebuild");
 }
 
 Status checkHasSentTransactions(const Cluster &cluster, const Server &master)
@@ -61,10 +63,12 @@ Status checkKeepsGtids(const Server &master)
     if (lost.isEmpty())
         return Done{};
     return cannotPlan(
-        QStringLiteral("%1 has lost GTIDs that its replicas have (%2), as after RESET MASTER, so they miss what it has "
-                       "written since. To keep that, rebuild all replicas from %1, then run forget -i %1. To accept "
-                       "the loss, stop %1 and run recover -i %1")
-            .arg(master.key().toString(), lost));
+               QStringLiteral(
+                   "%1 has lost GTIDs that its replicas have (%2), as after RESET MASTER, so they miss what it has "
+                   "written since. To keep that, rebuild all replicas from %1, then run forget -i %1. To accept "
+                   "the loss, stop %1 and run recover -i %1")
+                   .arg(master.key().toString(), lost))
+        .because(u"lost-gtids", {master.key().toString(), lost});
 }
 
 /// Whether commits were waiting in vain at the master's last response. On a busy master, some wait at any moment.

@@ -108,4 +108,11 @@ struct RecoveryAuditLine {
     QString message;
 };
 
+/// A recovery that has to leave its block period before another one may begin.
+struct BlockingRecovery {
+    QString uid;
+    Duration left = Duration::zero();
+    bool open = false; ///< it has not even ended (Gate::RecoveryInProgress)
+};
+
 } // namespace baton

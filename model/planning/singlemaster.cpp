@@ -157,9 +157,10 @@ Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, c
         if (isOther && !replica->instance.readOnly && !replica->isCoMaster && !replica->instance.isBinlogServer()
             && mayBePromoted(cluster, replica, master, candidate))
             return cannotPlan(
-                QStringLiteral(
-                    "%1 is a writable replica, and somebody may have promoted it. If not, make it read-only: set-read-only -i %1")
-                    .arg(replica->key().toString()));
+                       QStringLiteral(
+                           "%1 is a writable replica, and somebody may have promoted it. If not, make it read-only: set-read-only -i %1")
+                           .arg(replica->key().toString()))
+                .because(u"writable-replica", {replica->key().toString()});
     }
     return Done{};
 }

@@ -53,7 +53,7 @@ QList<ServerNotices::Family> ServerNotices::familiesOf(const FleetSnapshot &flee
         // A lost replica stands alone if it was detached from the former master.
         const ServerPtr root = cluster->master();
         const InstanceKey above = root ? root->instance.replication.master : InstanceKey();
-        const QString name = above.isDetached() ? InstanceKey{above.host.mid(2), above.port}.toString() : cluster->name;
+        const QString name = above.isDetached() ? above.reattached().toString() : cluster->name;
         // A successor may have been replaced in turn.
         ClusterPtr home = successors.value(name, cluster);
         for (qsizetype steps = 0; steps < successors.size() && successors.contains(home->name); ++steps)

@@ -17,9 +17,9 @@ struct FailureOutcome {
 FailureOutcome failureOutcome(const Readiness &readiness)
 {
     const QString master = readiness.master.toString(), candidate = readiness.successor.toString();
-    if (readiness.warnings.contains(kFailoverRuns) || readiness.protection.reason == u"replaced")
+    if (readiness.isFailingOver || readiness.protection.reason == u"replaced")
         return {u"replacing"_s, u"The master is being replaced."_s, u"The master %1 is being replaced."_s.arg(master)};
-    const bool isDown = readiness.warnings.contains(kMasterIsDown);
+    const bool isDown = readiness.isMasterDown;
     if (isDown && readiness.ready())
         return {u"down"_s, u"The master does not respond."_s,
                 u"The master %1 does not respond, and %2 takes over if the replicas confirm its failure."_s.arg(
@@ -52,8 +52,7 @@ QJsonObject blockerLine(const GateVerdict &blocker, const Protection &protection
     // The planner's refusal repeats the first line, and has advice that suits only a dead master.
     const QString unproven = u"the durability policy %1 allows no failover without proof that nothing is lost"_s.arg(
         toString(protection.policy));
-    const bool isRepeated = !protection.why.isEmpty() && blocker.why.contains(protection.why)
-        && (protection.blocksFailover || blocker.why.startsWith(unproven));
+    const bool isRepeated = blocker.reason.code == u"unproven" && blocker.reason.args.value(1) == protection.why;
     QJsonObject line = statementLine(u"blocker", isRepeated ? unproven : blocker.why);
     line.insert(u"gate", toString(blocker.gate));
     line.insert(u"said", said);
@@ -96,7 +95,7 @@ QJsonObject clusterStatement(const Readiness &readiness)
     const bool isProtected = protection.state == ProtectionState::Protected;
     QJsonArray summary{outcome.summary}, lines{statementLine(u"outcome", outcome.sentence)};
     const bool isReplacing = outcome.code == u"replacing"; // the servers say nothing about the next failover then
-    const bool statesProtection = !isReplacing && !readiness.warnings.contains(kMasterIsDown);
+    const bool statesProtection = !isReplacing && !readiness.isMasterDown;
     if (statesProtection) {
         summary.prepend(isProtected ? u"Protected (%1)."_s.arg(toString(protection.policy)) : u"Not protected."_s);
         lines.prepend(statementLine(u"protection",

@@ -81,16 +81,18 @@ std::optional<GateVerdict> lastFailure(const Server &master, const QList<Recover
                      QStringLiteral("fix that; recover -i %1 tries again at once").arg(master.key().toString()));
 }
 
-QStringList outageWarnings(const Cluster &cluster, const Server &master, const QList<Recovery> &attempts)
+void noteOutage(Readiness &readiness, const Cluster &cluster, const Server &master, const QList<Recovery> &attempts)
 {
     if (master.observation.valid())
-        return {};
+        return;
     // The topology shows a new master a moment after its failover has ended.
     const auto isReplacing = [&](const Recovery &one) {
         const bool isNew = one.successful && one.end + 1s >= master.observation.lastSeenWall;
         return one.oldMaster == master.key() && (one.end == Wall{} || (isNew && cluster.find(one.successor)));
     };
-    return {(std::ranges::any_of(attempts, isReplacing) ? kFailoverRuns : kMasterIsDown).toString()};
+    readiness.isFailingOver = std::ranges::any_of(attempts, isReplacing);
+    readiness.isMasterDown = !readiness.isFailingOver;
+    readiness.warnings << (readiness.isFailingOver ? kFailoverRuns : kMasterIsDown).toString();
 }
 
 /// What a failover could lose, and whether the master takes writes now.
@@ -154,7 +156,7 @@ std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &co
     if (!master || master->instance.group.isMember() || isLostInRecovery(master->marks))
         return std::nullopt;
     Readiness readiness = stateOfMaster(cluster, *master, policy);
-    readiness.warnings << outageWarnings(cluster, *master, attempts);
+    noteOutage(readiness, cluster, *master, attempts);
     if (const DurabilityRecord *record = durabilityOf(*master); record && record->successor.isValid()) {
         readiness.nobodyWrites = false; // the advice for that would interfere
         readiness.blockers << nobodyCan(
@@ -193,7 +195,8 @@ std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &co
             "a raft node does not respond, so the failover waits for it (FenceMasterOnIsolation)");
     readiness.expected = kNoticed + (isNodeAway ? longestWait : policy.failureConfirmation) + behind;
     readiness.worst = kHangNoticed + std::max(longestWait, readiness.silentWait) + longestUntilPromotion(*plan, policy);
-    if (behind > 1s) // one second is rounding
+    readiness.isWorstUnknown = behind > 1s; // one second is rounding
+    if (readiness.isWorstUnknown)
         readiness.warnings << kWorstIsUnknown.toString();
     return readiness;
 }
@@ -207,7 +210,8 @@ void adoptProtection(Readiness &readiness, const Protection &leaders)
     readiness.whyMayLose = leaders.why;
     readiness.successor = {};
     readiness.expected = readiness.worst = Duration::zero();
-    readiness.blockers << nobodyCan(leaders.why);
+    readiness.blockers << refusedByPlanner(
+        cannotPlan(leaders.why).because(u"unproven", {toString(leaders.policy), leaders.why}));
 }
 
 bool hasAutomaticFailover(const Cluster &cluster, const Policy &policy)
@@ -248,11 +252,10 @@ QString toText(const Readiness &readiness)
     if (readiness.silentWait > Duration::zero())
         beside.prepend(QStringLiteral("an unresponsive master gets %1").arg(toHumanText(readiness.silentWait)));
     beside.prepend(lossText(readiness));
-    beside.prepend(QStringLiteral("%1: %2 would take over from %3 in about %4%5")
-                       .arg(cluster, readiness.successor.toString(), master, toHumanText(readiness.expected),
-                            readiness.warnings.contains(kWorstIsUnknown)
-                                ? QString()
-                                : QStringLiteral(", at worst ") + toHumanText(readiness.worst)));
+    beside.prepend(
+        QStringLiteral("%1: %2 would take over from %3 in about %4%5")
+            .arg(cluster, readiness.successor.toString(), master, toHumanText(readiness.expected),
+                 readiness.isWorstUnknown ? QString() : QStringLiteral(", at worst ") + toHumanText(readiness.worst)));
     return beside.join(QStringLiteral("; ")) + u'.' + now;
 }
 

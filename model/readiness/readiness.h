@@ -35,6 +35,10 @@ struct Readiness {
     QStringView lossRule{};          ///< the doctor's name for whyMayLose
     Protection protection{};
     bool lacksTransactions = false; ///< with nobodyWrites: a replica has transactions that the master has lost
+    bool isMasterDown = false;      ///< and no failover is running
+    bool isFailingOver = false;
+    bool isWorstUnknown = false; ///< `worst` is no bound, because the candidate lags
+
     bool ready() const { return blockers.isEmpty(); }
 };
 

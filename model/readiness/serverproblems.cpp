@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/readiness/serverproblems.h"
 
+#include "model/durability/eligibility.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/topology/readonlyrights.h"
 
@@ -171,6 +172,8 @@ FailoverForecast forecastFailover(const Cluster &cluster, const ServerPtr &maste
         problems << ServerProblem{
             u"no-candidate", key, {Gate::EvidenceLacking, toText(why), {}, Duration::zero(), why, {}}};
     }
+    if (const Status apart = checkHoldsNoBackend(*master, policy); !apart.ok())
+        problems << ServerProblem{u"no-candidate", key, refusedByPlanner(apart.error())};
     Result<Plan> plan =
         planDeadMaster(withoutMaster(cluster, master, policy, rehearsal), key, policy, PlanPhase::Whole, {});
     problems << refusalsOf(replicas, rehearsal, plan.ok() ? Gate::Open : Gate::NoCandidate);
@@ -180,7 +183,7 @@ FailoverForecast forecastFailover(const Cluster &cluster, const ServerPtr &maste
                  << problemsOfReplicas(replicas, policy, rehearsal)
                  << problemsOfSuccessor(plan->successor, rehearsal.servers.value(plan->successor));
     else
-        problems << ServerProblem{u"no-candidate", key, {Gate::NoCandidate, plan.error().message, {}}};
+        problems << ServerProblem{u"no-candidate", key, refusedByPlanner(plan.error())};
     return {std::move(plan), problems};
 }
 

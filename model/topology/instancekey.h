@@ -24,6 +24,8 @@ struct InstanceKey {
     /// Names a server that can be contacted: host neither empty nor `_`, not detached, port above 0.
     bool isValid() const;
     bool isDetached() const { return host.startsWith(u"//"); }
+    /// Without the `//` of a detached master.
+    InstanceKey reattached() const { return isDetached() ? InstanceKey{host.mid(2), port} : *this; }
     /// `host:port`; IPv6 is not bracketed (upstream's display).
     QString toString() const;
 

@@ -45,7 +45,7 @@ baton_add_library(baton_api
 file(GLOB web_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/web/*.js)
 foreach(file resources/web/index.html resources/web/style.css resources/web/icon.svg
     qml/texts/Findings.qml qml/texts/Phrases.qml qml/texts/Plans.qml
-    translations/web.tsv translations/service.tsv translations/baton_zh_CN.ts translations/baton_zh_TW.ts)
+    translations/web.tsv translations/service.tsv translations/verdicts.tsv translations/baton_zh_CN.ts translations/baton_zh_TW.ts)
   list(APPEND web_files ${PROJECT_SOURCE_DIR}/${file})
 endforeach()
 foreach(file ${web_files})

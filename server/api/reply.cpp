@@ -12,9 +12,9 @@ HttpReply jsonReply(QByteArray json, int status)
     return {status, QByteArrayLiteral("application/json; charset=UTF-8"), std::move(json), {}};
 }
 
-HttpReply okReply(const QString &message, const QByteArray &details)
+HttpReply okReply(const QString &message, const QByteArray &details, const ReasonCode &reason)
 {
-    return jsonReply(okResponse(message, details));
+    return jsonReply(okResponse(message, details, reason));
 }
 
 HttpReply warned(HttpReply reply, const QString &warning)

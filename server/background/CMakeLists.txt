@@ -42,4 +42,5 @@ baton_add_library(baton_background
     checks/writewatch.cpp
     housekeeping/factrecording.cpp
     housekeeping/historyimport.cpp
+    checks/assessmentkeeper.cpp
   LINK baton_ha baton_recovery baton_usecases)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "server/background/checks/assessmentkeeper.h"
 #include "server/background/checks/readinesskeeper.h"
 #include "server/discovery/watch.h"
 #include "server/recovery/failuremonitor.h"
@@ -17,11 +18,14 @@ class WatchedFleet final : public FleetView, public Discovery
 public:
     /// Tells other nodes of a server that was discovered and stored; on the store's thread.
     using Share = std::function<Status(const InstanceKey &)>;
-    WatchedFleet(Watch &watch, const FailureMonitor &monitor, const ReadinessKeeper &readiness, WriteBehind &store,
+    WatchedFleet(Watch &watch, const FailureMonitor &monitor, const ReadinessKeeper &readiness,
+                 const AssessmentKeeper &assessments, const PublishingView &publisher, WriteBehind &store,
                  InstanceTable &instances, Share share = {})
         : m_watch(watch)
         , m_monitor(monitor)
         , m_readiness(readiness)
+        , m_assessments(assessments)
+        , m_publisher(publisher)
         , m_store(store)
         , m_instances(instances)
         , m_share(std::move(share))
@@ -30,6 +34,8 @@ public:
     FleetPtr fleet() const override { return m_watch.fleet(); }
     QList<FindingView> findings(const QString &clusterName) const override { return m_monitor.findings(clusterName); }
     QList<Readiness> readiness() const override { return m_readiness.all(); }
+    QList<Assessment> assessments() const override { return m_assessments.all(); }
+    QList<DestinationState> destinations() const override { return m_publisher.publishing().destinations; }
     void discover(const InstanceKey &key, std::function<void(Result<ServerPtr>)> done) override
     {
         m_watch.discover(key, [this, done = std::move(done)](const Result<ServerPtr> &found) { keep(found, done); });
@@ -42,6 +48,8 @@ private:
     Watch &m_watch;
     const FailureMonitor &m_monitor;
     const ReadinessKeeper &m_readiness;
+    const AssessmentKeeper &m_assessments;
+    const PublishingView &m_publisher;
     WriteBehind &m_store;
     InstanceTable &m_instances;
     const Share m_share;

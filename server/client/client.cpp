@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/client/client.h"
 
+#include "model/assessment/preview.h"
 #include "model/planning/changes/changetext.h"
 #include "server/client/clientcommands.h"
 #include "server/client/clientprinters.h"
@@ -130,7 +131,7 @@ private:
             return fail(plan.error().message);
         const QString again = confirmingCommand(QCoreApplication::arguments().value(0), m_arguments,
                                                 json[u"hash"].toString(plan->hash()));
-        print({describePlan(*plan, again)});
+        print({describePlan(*plan, again, afterwardsLines(json))});
         return kExitDone;
     }
 

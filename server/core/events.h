@@ -4,6 +4,8 @@
 
 #include "model/analysis/finding.h"
 #include "model/analysis/gate.h"
+#include "model/analysis/nodefacts.h"
+#include "model/assessment/assessment.h"
 #include "model/planning/plan/plan.h"
 #include "model/planning/recovery.h"
 #include "model/readiness/readiness.h"
@@ -15,12 +17,6 @@
 
 namespace baton {
 
-/// A finding, and whether the gate lets it be recovered.
-struct FindingView {
-    Finding finding;
-    GateVerdict gate;
-};
-
 /// One line of the audit, as it was written.
 struct AuditLine {
     Wall at;
@@ -28,31 +24,6 @@ struct AuditLine {
     InstanceKey key; ///< invalid where no server is concerned
     QString clusterName;
     QString message;
-};
-
-/// One Baton node as the health endpoints show it.
-struct NodeFacts {
-    bool healthy = false;
-    QString why; ///< when not healthy: what is wrong, in words
-    QString hostname;
-    QString token; ///< 64 hex digits, new with each process
-    bool isLeader = false;
-    QString activeHostname; ///< the leader's; empty while no node leads
-    QString activeToken;
-    Wall activeFirstSeen, activeLastSeen;
-    QString version;
-    QString backend; ///< SQLite path or `host:port`; never a password
-    struct Peer {
-        QString hostname, token, version, backend;
-        Wall firstSeenActive, lastSeenActive;
-    };
-    QList<Peer> available;         ///< HTTP nodes seen within 2 s, by host name
-    bool globallyDisabled = false; ///< recoveries are switched off on all nodes, for all clusters
-    bool isRaft = false;
-    QString noQuorum;              ///< with raft: why there is none; empty while there is one
-    Mono nodesHeard = Mono::max(); ///< every raft node has answered since then
-    bool isUnfit = false;          ///< not healthy, although its backend works
-    FailoverBrake brake{};
 };
 
 /// What happened, as values: the code that publishes them need not know the API's feed or other subscribers. Publish an event only after
@@ -137,6 +108,13 @@ struct DowntimeChanged {
 struct ReadinessChanged {
     Readiness readiness;
 };
+struct AssessmentChanged {
+    Assessment assessment;
+};
+/// The cluster is gone, or its servers are now assessed with another one.
+struct AssessmentRemoved {
+    QString clusterName;
+};
 struct NodeHealth {
     NodeFacts node;
 };
@@ -147,7 +125,7 @@ using Event = std::variant<event::InstanceChanged, event::InstanceRemoved, event
                            event::RecoveryPlanned, event::RecoveryStep, event::RecoveryEnded, event::RecoveryChanged,
                            event::ChangeBegun, event::ChangeEnded, event::RecoveriesAcknowledged, event::MarksChanged,
                            event::PoolChanged, event::AuditAdded, event::DowntimeChanged, event::ReadinessChanged,
-                           event::NodeHealth>;
+                           event::AssessmentChanged, event::AssessmentRemoved, event::NodeHealth>;
 
 /// Where events go. `publish` is callable from any thread and never blocks.
 class EventSink

@@ -499,6 +499,7 @@ bool PlanRunner::absorb(const QList<Ended> &ended)
             continue;
         }
         m_result.errors.append(QStringLiteral("%1: %2").arg(title, one.record.outcome));
+        m_result.reason = one.status.error().reason;
         good = false;
     }
     return good;

@@ -80,6 +80,7 @@ struct Execution {
     QList<Decision> unstored{};
     QStringList remarks{}; ///< no errors, but the operator has to know: killed sessions
     QString offEvents{};   ///< a remark on the scheduled events that are off on the new master
+    ReasonCode reason{};   ///< of the step that ended the plan
 };
 
 /// The stage of the plan's newest revision that a recorded step belongs to; -1 for a step of an earlier revision.

@@ -27,7 +27,7 @@ public:
     Status check(const Claim &claim) const;
     /// Conflict, with the holder's name, if a claim blocks the plan. It is conclusive only after the plan has been stored.
     Status check(const Plan &plan) const;
-    /// Conflict, with the holder's name, if one of the servers is claimed. `by`: as in a ChangeOrder; that holder does not count.
+    /// Conflict, with the holder's name, if one of the servers is claimed. The claims of the holder `by` do not count.
     Status checkUnclaimed(const QList<InstanceKey> &servers, const QString &by = {}) const;
     /// The same for any claim that `isInTheWay`.
     Status refuseIf(const std::function<bool(const Claim &)> &isInTheWay) const;

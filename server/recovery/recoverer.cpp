@@ -316,7 +316,7 @@ RecoveryEnd Recoverer::recoverAsForecast(const FindingView &view, Forecast &know
     const Result<qint64> detection = registerDetection(view, tree, known.hooks);
     if (!known.plan.ok()) {
         reportUnrecovered(finding, tree, known.plan.error(), known.hooks);
-        return {false, false, {Gate::NoCandidate, known.plan.error().message, {}}};
+        return {false, false, refusedByPlanner(known.plan.error())};
     }
     if (!detection.ok())
         return {false,

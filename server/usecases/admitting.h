@@ -9,11 +9,6 @@
 
 namespace baton {
 
-inline NodeCondition conditionOf(const NodeFacts &node, bool isShadow)
-{
-    return {node.isLeader, isShadow, node.healthy || node.isUnfit, node.globallyDisabled, node.brake};
-}
-
 /// Whether the admission table allows the action on that server at this moment. Any thread; it does not wait.
 using Admit = std::function<bool(AutoAction, const InstanceKey &)>;
 

@@ -18,19 +18,19 @@ static bool savesTransactions(const Plan &plan, const Policy &policy)
         && !policy.savedTransactionsDirectory.isEmpty();
 }
 
-QStringList savingForecast(const ChangeParts &parts, ServerJobs &jobs, const Plan &plan, const Policy &policy)
+void addSavingForecast(const ChangeParts &parts, ServerJobs &jobs, Plan &plan, const Policy &policy)
 {
     if (!savesTransactions(plan, policy))
-        return {};
+        return;
     const Move &move = plan.moves.last();
     const Result<bool> hasAny = checkSaving(jobs, move.server, move.to, policy);
+    plan.deletesUnsaved = !hasAny.ok();
     if (!hasAny.ok())
-        return {u"the transactions that only %1 has CANNOT be saved: %2"_s.arg(move.server.toString(),
-                                                                               hasAny.error().message)};
-    if (!*hasAny)
-        return {};
-    return {u"the transactions that only %1 has will first be saved in %2 on %3"_s.arg(
-        move.server.toString(), policy.savedTransactionsDirectory, parts.nodeHost)};
+        plan.warnings << u"the transactions that only %1 has CANNOT be saved: %2"_s.arg(move.server.toString(),
+                                                                                        hasAny.error().message);
+    else if (*hasAny)
+        plan.warnings << u"the transactions that only %1 has will first be saved in %2 on %3"_s.arg(
+            move.server.toString(), policy.savedTransactionsDirectory, parts.nodeHost);
 }
 
 /// False if the check has found what the preview reports, too, and what the next attempt would meet again: no GTIDs, purged binlogs, or

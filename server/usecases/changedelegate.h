@@ -8,7 +8,7 @@
 namespace baton {
 
 /// For the preview of a rebuild: whether the transactions that it deletes will be saved. Empty for other plans, and if there are none.
-QStringList savingForecast(const ChangeParts &parts, ServerJobs &jobs, const Plan &plan, const Policy &policy);
+void addSavingForecast(const ChangeParts &parts, ServerJobs &jobs, Plan &plan, const Policy &policy);
 
 /// What a change that replaces no master needs while it runs: the hooks after take-master, and for a rebuild its hooks and the saving of
 /// the transactions that it deletes.

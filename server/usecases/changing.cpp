@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/changing.h"
 
+#include "model/jobs/job.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/lastacknowledger.h"
 #include "model/planning/changes/rebuilding.h"
@@ -61,8 +62,10 @@ Error nothingDone(const Error &error)
 /// A change may be impossible only because a job works on its servers, so the refusal names that job.
 Error withClaim(const ChangeParts &parts, const ChangeOrder &order, const Error &refusal)
 {
-    const Status free = parts.serverClaims.checkUnclaimed({order.server, order.destination}, order.by);
-    return free.ok() ? refusal : Error{refusal.code, refusal.message + QStringLiteral(". ") + free.error().message};
+    const Status free = parts.serverClaims.checkUnclaimed({order.server, order.destination}, order.claimHolder);
+    return free.ok()
+        ? refusal
+        : Error{refusal.code, refusal.message + QStringLiteral(". ") + free.error().message, 0, refusal.reason};
 }
 
 constexpr Duration kWaitForRepairs = 20s;
@@ -282,7 +285,8 @@ Result<Plan> TopologyChanges::preview(const ChangeOrder &order)
     if (!accounts.isEmpty() && order.command == kRejoinCommand)
         return cannotPlan(accounts.first());
     plan.leavesDetached = !accounts.isEmpty();
-    plan.warnings << accounts << savingForecast(m_parts, jobs, plan, settings->policy);
+    plan.warnings << accounts;
+    addSavingForecast(m_parts, jobs, plan, settings->policy);
     if (plan.isSwitch())
         plan.warnings << warningsOfMaster(jobs, plan.oldMaster, isForced(order), settings->policy.movesEvents);
     if (holdsTraffic(plan))
@@ -513,8 +517,8 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
             Error{ErrorCode::Conflict,
                   (execution.errors + QStringList{QStringLiteral("another process goes on with it")}).join(u"; "), 0};
     else if (movesOnly ? end.moved.isEmpty() : !execution.successful)
-        end.status =
-            Error{ErrorCode::Conflict, failureText(execution.errors, execution.undone && !staysStarted(plan)), 0};
+        end.status = Error{ErrorCode::Conflict, failureText(execution.errors, execution.undone && !staysStarted(plan)),
+                           0, execution.reason};
     else if (hasHangingCommits(ended.recovery))
         end.status = Error{ErrorCode::Conflict, failureText(execution.errors, false), 0};
     // Undo takes back what was done, not what was planned.
@@ -572,7 +576,8 @@ void TopologyChanges::record(const ChangeEnd &end)
                            plan.order.command,
                            plan.order.server,
                            plan.clusterName,
-                           plan.order.by.isEmpty() ? text : QStringLiteral("%1 By %2").arg(text, plan.order.by)};
+                           plan.order.by.isEmpty() ? text
+                                                   : QStringLiteral("%1 By %2").arg(text, authorText(plan.order.by))};
     if (const Status noted = m_parts.audit.add(entry); !noted.ok())
         logError(QStringLiteral("Cannot add \"%1\" to the audit: %2").arg(plan.summary, noted.error().message));
 }

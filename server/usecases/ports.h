@@ -29,6 +29,9 @@ public:
     virtual QList<FindingView> findings(const QString &clusterName) const = 0;
     /// By cluster name; empty where it is not kept.
     virtual QList<Readiness> readiness() const { return {}; }
+    /// Those of the last round; likewise.
+    virtual QList<Assessment> assessments() const { return {}; }
+    virtual QList<DestinationState> destinations() const { return {}; }
 };
 
 /// Takes servers under watch.

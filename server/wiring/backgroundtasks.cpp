@@ -77,8 +77,24 @@ static TaskRun reportingFromMemory(Services &services, const std::function<Unrec
 {
     return [&services, state](bool) {
         services.notifier.tickFromMemory(state());
-        if (!conditionOf(services.backendSync.node(), services.isShadow).backendAvailable)
+        if (const NodeFacts node = services.backendSync.node();
+            !conditionOf(node, services.isShadow).backendAvailable) {
             services.readiness.noteBackendUnavailable();
+            services.assessments.tick(services.watched, node);
+        }
+    };
+}
+
+static TaskRun checkingClusters(Services &services)
+{
+    const TaskRun assess = asRoutine(services.watch, services.clock, [&services](bool) {
+        services.watch.routinePause().wait();
+        services.assessments.tick(services.watched, services.backendSync.node());
+    });
+    return [&services, assess, hasRaft = services.settings.now().raftEnabled](bool leads) {
+        services.checkups.tick(*services.watch.fleet(), leads || hasRaft);
+        services.readiness.tick(leads);
+        assess(leads);
     };
 }
 
@@ -93,10 +109,6 @@ QList<BackgroundTask> Services::backgroundTasks()
         missingReplicas.tick(*fleet, clock.now());
         curves.note(*fleet, clock.now());
     };
-    const auto checkClusters = [this, hasRaft = settings.now().raftEnabled](bool leads) {
-        checkups.tick(*watch.fleet(), leads || hasRaft);
-        readiness.tick(leads);
-    };
     QList<BackgroundTask> all{
         {u"passwords"_s, Nothing, [this](bool) { checkPasswords(*questionLink.get()); }},
         {u"alerts"_s, Nothing, reportingFromMemory(*this, [this] { return nodeState(); })},
@@ -107,7 +119,7 @@ QList<BackgroundTask> Services::backgroundTasks()
         {u"jobs"_s, Backend, [this](bool) { jobRunner.tick(admit(AutoAction::Job, {})); }},
         {u"blocked recoveries"_s, Backend, [this](bool) { dispatcher.tick(); }},
         {u"reasons"_s, Backend, asLeader(reasons)},
-        {u"readiness"_s, Backend, checkClusters},
+        {u"readiness"_s, Backend, checkingClusters(*this)},
         {u"analysis history"_s, Backend, asLeader(analyses)},
         {u"topology history"_s, Backend,
          routine([this](bool leads) { topologyRecorder.tick(*watch.fleet(), leads || raft); })},

@@ -152,6 +152,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                                             + mistypedProxies(cluster.alias, atStart, *watch.fleet()));
                  }},
                 failoverTrials, settings.of(readiness, &Settings::policy), events, metrics)
+    , assessments(database, clock, settings.of(assessments, &Settings::policy), events)
     , customQueries(
           clock, settings.of(customQueries, customQueryOptions, tlsRequirements),
           [this](const InstanceKey &key, const CustomQueryResults &results) { watch.noteQueryResults(key, results); })
@@ -262,9 +263,9 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                     return jobBook.held();
                 },
                 [this] { return raftNodesIfAllRespond(leadership.state(), clock.now()); },
-                [this] { return readiness.all(); }},
+                [this] { return readiness.all(); }, [this] { return assessments.all(); }},
                settings.of(notifier, notifierOptions, &environment, &clock))
-    , watched(watch, monitor, readiness, store, instances,
+    , watched(watch, monitor, readiness, assessments, publisher, store, instances,
               [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })
     , history(recoveries, plans)
     , servers(

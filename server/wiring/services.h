@@ -120,6 +120,7 @@ struct Services final : public ConfigurationReload {
     FailoverTrials failoverTrials;
     Checkups checkups;
     ReadinessKeeper readiness;
+    AssessmentKeeper assessments;
     CustomQueryRunner customQueries;
     MaintenanceJobs maintenanceJobs;
     PseudoGtidWriter pseudoGtids;

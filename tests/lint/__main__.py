@@ -41,6 +41,8 @@ RULES = (
     ("papers", "what is cited is in the repository", texts.papers),
     ("translations", "every text of the console in every language, finished", translations.translations),
     ("service-words", "what the service says of plans in every language", translations.service_words),
+    ("verdict-words", "every text of an assessment in every language", translations.verdict_words),
+    ("messages", "no code decides by the text of a message", texts.message_matches),
     ("scripts", "bash reads every script", formatting.scripts),
     ("format", "clang-format has nothing to change", formatting.formats),
     ("exemptions", "every file that the linters skip exists", newfiles.exemptions),

@@ -33,6 +33,18 @@ class Rules(unittest.TestCase):
         self.caught(layers.top_level, tree | {"20": "27177704\n"}, "20: ")
         self.caught(layers.top_level, tree | {"attic/b.h": HEADER}, "attic")
 
+    def test_no_code_decides_by_a_message(self):
+        tree = {"server/a.cpp": 'if (error.message.contains(u"rebuild"))\n'}
+        self.caught(texts.message_matches, tree, "Error::reason")
+        self.caught(texts.message_matches, {"resources/web/a.js": "/will wait/.test(warning)\n"}, "[1]")
+        self.clean(texts.message_matches, tree | {texts.MESSAGE_EXCEPTIONS: "1 server/a.cpp\n"})
+
+    def test_each_verdict_is_translated(self):
+        tree = {translations.WORDINGS: '{u"down", u"%1 is "\n "down."},', translations.SERVICE: ""}
+        self.clean(translations.verdict_words, tree | {translations.VERDICTS: "code\ndown\t%1\t%1\n"})
+        for rows in ("code\n", "code\ndown\t%1\t%2\n"):
+            self.caught(translations.verdict_words, tree | {translations.VERDICTS: rows}, "lacks 'down'")
+
     def test_the_model_has_an_order(self):
         wrong = {"model/base/a.h": '#include "model/planning/b.h"\n'}
         listed = {layers.MODEL_EXCEPTIONS: "# comment\nmodel/base/a.h model/planning/b.h\n"}

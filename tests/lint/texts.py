@@ -154,3 +154,23 @@ def papers(sources: list[Source]) -> list[Problem]:
             if PAPER.search(line) or not all(map(exists, named)):
                 found.append(Problem(source.path, number, f"cites what is not in the repository; say it in place: {line.strip()[:100]}"))
     return found
+
+
+MESSAGE_EXCEPTIONS = "tests/lint/messagematches.txt"
+_MESSAGE = r"\b(?:m_)?(?:message|why|whyNot|warnings?|summary|remedy|[a-z]+\.outcome|sentence|description)"
+MATCHES_MESSAGE = re.compile(_MESSAGE + r"\.(?:contains|includes|startsWith|endsWith|indexOf|section|filter)\((?!u'|\w+ =>)"
+                             + r"|\.(?:test|exec|match)\([\w.]*" + _MESSAGE + r"\)")
+
+
+def message_matches(sources: list[Source]) -> list[Problem]:
+    """It goes by the names of variables, so it finds the usual cases and not all."""
+    allowed = {line.split()[1]: int(line.split()[0]) for source in sources if source.path == MESSAGE_EXCEPTIONS
+               for line in source.lines if line[:1].isdigit()}
+    found = []
+    for source in sources:
+        if source.path.startswith(("model/", "server/", "app/", "qml/", "resources/web/")) and source.suffix != ".md":
+            lines = [number for number, line in enumerate(source.lines, 1) if MATCHES_MESSAGE.search(line)]
+            if len(lines) != allowed.get(source.path, 0):
+                found.append(Problem(source.path, 0, f"matches a message in lines {lines}, and {MESSAGE_EXCEPTIONS} has "
+                                                     f"{allowed.get(source.path, 0)}: decide by Error::reason"))
+    return found

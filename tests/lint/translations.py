@@ -15,6 +15,9 @@ PLACE = re.compile(r"%(?:\d|n)")
 
 
 SERVICE = "translations/service.tsv"
+VERDICTS = "translations/verdicts.tsv"
+WORDINGS = "model/assessment/wording.cpp"
+WORDING = re.compile(r'\{u"([\w-]+)", u((?:".*?"\s*)+)\},')
 LITERAL = re.compile(r'QStringLiteral\(\s*((?:"(?:[^"\\]|\\.)*"\s*)+)\)')
 VIEW = re.compile(r'(?<=[\s({])((?:u"(?:[^\n"\\]|\\.)*"\s*)+)')
 # The names of stages appear only in logs; the console shows steps.
@@ -37,7 +40,7 @@ def sentences(text: str, form: re.Pattern[str] = LITERAL) -> list[str]:
 def service_words(sources: list[Source]) -> list[Problem]:
     """service.tsv has every text of the planners and of the analysis in every language, and none that the service lacks."""
     planners = [source for source in sources if source.path.startswith(("model/planning/", "model/gtid/transactions.", "model/doctor/"))
-                and source.suffix == ".cpp" and source.name not in ("planjson.cpp", "changetext.cpp")]
+                and source.suffix == ".cpp" and source.name not in ("planjson.cpp", "changetext.cpp", "recovery.cpp")]
     wanted = {said for source in planners for said in sentences(source.text)}
     wanted |= {said for source in sources if source.path == "model/analysis/codes.cpp"
                for said in sentences(source.text) + sentences(source.text, VIEW)}
@@ -54,6 +57,20 @@ def service_words(sources: list[Source]) -> list[Problem]:
             found.append(Problem(SERVICE, number, "is not the same in every language"))
         elif row[0] not in said:
             found.append(Problem(SERVICE, number, f"nobody says '{row[0]}'"))
+    return found
+
+
+def verdict_words(sources: list[Source]) -> list[Problem]:
+    """Each row of wording.cpp is translated: by its code in verdicts.tsv, or, as a part of other sentences, in service.tsv."""
+    by_path = {source.path: source for source in sources}
+    texts = {code: "".join(re.findall(r'"(.*?)"', text)) for code, text in WORDING.findall(by_path[WORDINGS].text)}
+    rows = {cells[0]: cells[1:] for cells in (line.split("\t") for line in by_path[VERDICTS].lines[1:])}
+    clauses = {line.split("\t")[0] for line in by_path[SERVICE].lines}
+    found = [Problem(VERDICTS, 0, f"nobody says '{code}'") for code in rows if code not in texts]
+    for code, text in texts.items():
+        places = [set(PLACE.findall(cell)) for cell in rows.get(code, [])]
+        if places != [set(PLACE.findall(text))] * len(LANGUAGES) and (places or text not in clauses):
+            found.append(Problem(VERDICTS, 0, f"lacks '{code}' with its placeholders in every language"))
     return found
 
 

@@ -27,6 +27,7 @@ struct ChangeOrder {
     bool force = false; ///< purge-binary-logs: although a replica may need them
     QString from{};     ///< the address that the request came from; empty for a command on the backend
     Orderer orderer = Orderer::Person;
+    QString claimHolder{}; ///< the job that gives the order, whose own claims do not block it; not stored
 
     /// `relocate -i db3:3306 -d db2:3306`
     QString toString() const;

@@ -12,7 +12,7 @@ static QString describeLoss(qint64 known, const QString &whyUnknown)
                       : QStringLiteral("at least %1 (%2)").arg(QString::number(known), whyUnknown);
 }
 
-QString describePlan(const Plan &plan, const QString &command)
+QString describePlan(const Plan &plan, const QString &command, const QStringList &afterwards)
 {
     QStringList lines{plan.summary};
     if (plan.method != MoveMethod::None) {
@@ -35,6 +35,7 @@ QString describePlan(const Plan &plan, const QString &command)
         lines << QStringLiteral("Transactions lost: %1").arg(describeLoss(plan.knownLoss, *plan.unknownLoss));
     for (const QString &warning : plan.warnings)
         lines << QStringLiteral("Note: %1").arg(warning);
+    lines << afterwards;
     // Scripts take the command from this line, so its words stay.
     lines << QStringLiteral("To have exactly this done: %1").arg(command);
     return lines.join(u'\n');

@@ -7,6 +7,6 @@
 namespace baton {
 
 /// A plan for a terminal: its summary, the method, the steps by stage, the warnings, and the command that carries out exactly this plan.
-QString describePlan(const Plan &plan, const QString &command);
+QString describePlan(const Plan &plan, const QString &command, const QStringList &afterwards = {});
 
 } // namespace baton

@@ -376,7 +376,7 @@ Status ChangeWriter::reattach(const InstanceKey &key)
     const InstanceKey detached = server->instance.replication.master;
     if (!detached.isDetached())
         return cannotPlan(QStringLiteral("%1 is not detached").arg(key.toString()));
-    const InstanceKey master{detached.host.mid(2), detached.port};
+    const InstanceKey master = detached.reattached();
     if (mastersAbove(m_fleet, master).contains(key))
         return cannotPlan(QStringLiteral("%1 replicates from %2 now: that would be a replication loop")
                               .arg(master.toString(), key.toString()));

@@ -232,9 +232,10 @@ Status knowsItsPlace(const Instance &server, const Instance &master)
     if (countingBetween(server, master) != GtidUse::None || (isItsReplica && master.readOnly))
         return Done{};
     return cannotPlan(
-        QStringLiteral("without GTIDs on both nothing shows where %1 would continue below %2, and what was "
-                       "written meanwhile would be missing: rebuild it from there (rebuild -i %1)")
-            .arg(server.key.toString(), master.key.toString()));
+               QStringLiteral("without GTIDs on both nothing shows where %1 would continue below %2, and what was "
+                              "written meanwhile would be missing: rebuild it from there (rebuild -i %1)")
+                   .arg(server.key.toString(), master.key.toString()))
+        .because(u"needs-rebuild");
 }
 
 /// The error for moving a server that has no master.

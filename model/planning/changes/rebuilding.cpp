@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/rebuilding.h"
 
+#include "model/durability/eligibility.h"
 #include "model/durability/serverrecord.h"
 #include "model/gtid/divergence.h"
 #include "model/gtid/missingtransactions.h"
@@ -11,6 +12,7 @@
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/lineage.h"
 #include "model/topology/skippedtransactions.h"
 
 #include <algorithm>
@@ -18,6 +20,17 @@
 namespace baton {
 
 namespace {
+
+/// Whether a person rebuilds a replica that is broken and still has its source. The plan then detaches it first.
+bool isBrokenReplica(const Change &change)
+{
+    const Replication &link = change.server->instance.replication;
+    const bool hasFailed = (link.sqlThread == ThreadState::Stopped && !link.lastSqlError.isEmpty())
+        || (link.ioThread == ThreadState::Stopped && !link.lastIoError.isEmpty());
+    return change.order.orderer == Orderer::Person && link.master.isValid()
+        && !successorOfMaster(change.fleet, *change.server)
+        && (hasFailed || hasSkipped(*change.server) || !change.server->instance.gtidErrant.isEmpty());
+}
 
 /// An error for a server that is in use, since all of its data will be replaced.
 Status checkIsIdle(const Change &change)
@@ -28,11 +41,14 @@ Status checkIsIdle(const Change &change)
         return cannotPlan(QStringLiteral("%1 is a member of a replication group, which copies its members itself")
                               .arg(change.name()));
     if (const InstanceKey &above = server.replication.master;
-        above.isValid() && !above.isDetached() && !successorOfMaster(change.fleet, *change.server))
+        above.isValid() && !successorOfMaster(change.fleet, *change.server) && !isBrokenReplica(change))
         return cannotPlan(QStringLiteral("%1 replicates from %2. If it is to be rebuilt all the same, detach it first: "
                                          "detach-replica -i %1")
                               .arg(change.name(), above.toString()));
     const QList<ServerPtr> below = change.fleet.replicasOf(change.server->key());
+    if (!below.isEmpty() && isWritableMaster(*change.server))
+        return cannotPlan(
+            QStringLiteral("%1 is the master. To rebuild it, switch over to another server first").arg(change.name()));
     if (!below.isEmpty())
         return cannotPlan(QStringLiteral("%1 has replicas, %2 among them; give them another master first: "
                                          "relocate-replicas -i %1 -d HOST:PORT")
@@ -76,7 +92,8 @@ Result<ServerPtr> chooseDonor(const Change &change, const ServerPtr &master)
     }
     QList<ServerPtr> replicas = change.fleet.replicasOf(master->key());
     replicas.removeIf([&](const ServerPtr &one) {
-        return !isAtLeisure(*one, change.policy) || hasSkipped(*one) || !mayGive(change, *one).ok();
+        return one->key() == change.server->key() || !isAtLeisure(*one, change.policy) || hasSkipped(*one)
+            || !mayGive(change, *one).ok();
     });
     const QString here = change.server->instance.dataCenter;
     const auto near = std::find_if(replicas.cbegin(), replicas.cend(),
@@ -96,7 +113,10 @@ Result<ServerPtr> chooseDonor(const Change &change, const ServerPtr &master)
 Status checkDonorCommits(const Change &change, const Server &donor)
 {
     const DurabilityRecord *record = durabilityOf(donor);
-    if (!donor.instance.semiSync.lacksReplicas() || (record && record->policy != DurabilityPolicy::Strict))
+    SemiSync semiSync = donor.instance.semiSync;
+    if (change.server->instance.replication.master == donor.key() && isAcknowledging(*change.server))
+        --semiSync.clients;
+    if (!semiSync.lacksReplicas() || (record && record->policy != DurabilityPolicy::Strict))
         return Done{};
     const QString name = donor.key().toString();
     if (!record) {
@@ -116,13 +136,13 @@ Status checkDonorCommits(const Change &change, const Server &donor)
     return Done{};
 }
 
-/// For a detached replica that a person rebuilds: the master of its former source's cluster. Otherwise null.
+/// For a detached or broken replica that a person rebuilds: the master of its former source's cluster. Otherwise null.
 ServerPtr masterOfDetached(const Change &change)
 {
     const InstanceKey &detached = change.server->instance.replication.master;
-    if (!detached.isDetached() || change.order.orderer != Orderer::Person)
+    if (!(detached.isDetached() || isBrokenReplica(change)) || change.order.orderer != Orderer::Person)
         return nullptr;
-    const InstanceKey source = change.fleet.keyOf({detached.host.mid(2), detached.port});
+    const InstanceKey source = change.fleet.keyOf(detached.reattached());
     const ServerPtr root = clusterAround(change.fleet, source).master();
     const ServerPtr master =
         root && !isLostInRecovery(root->marks) ? root : successorOf(change.fleet, root ? root->key() : source);
@@ -173,7 +193,8 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
     const std::optional<Divergence> own =
         server.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({master}, server);
     if (own && own->count == 0) {
-        if (hasSkipped(*change.server) || !checkHasOwnTransactions(*change.server, master->instance).ok())
+        if (hasSkipped(*change.server) || isBrokenReplica(change)
+            || !checkHasOwnTransactions(*change.server, master->instance).ok())
             return QString();
         plan.warnings << QStringLiteral(
                              "%1 has nothing that %2 lacks, and can replicate from it as it is, unless the binary "
@@ -194,7 +215,7 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
 void writeCopy(const Change &change, const ServerPtr &donor, const QString &lost)
 {
     PlanWriter &stages = change.writer.stages();
-    if (change.server->instance.isReplica()) {
+    if (change.server->instance.isReplica() && !isBrokenReplica(change)) {
         stages.stage(QStringLiteral("Stop its replication"));
         stages.step(StepKind::StopReplication, change.server->key(), QStringLiteral("Its master was replaced."),
                     OnFailure::Abort);
@@ -262,6 +283,8 @@ Status rebuild(const Change &change)
     BATON_TRY(lost, nameLoss(change, master));
     BATON_TRY(donor, chooseDonor(change, master));
     BATON_CHECK(checkDonorCommits(change, *donor));
+    if (isBrokenReplica(change)) // as a member of the cluster, it would hold up a failover during the copy
+        BATON_CHECK(change.writer.detach(change.server->key()));
     writeCopy(change, donor, lost);
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Verify the copy"));

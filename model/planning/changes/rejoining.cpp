@@ -89,22 +89,27 @@ Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
         former.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({withWaitingCommits(master, former)}, former);
     if (former.gtidExecuted.isEmpty() && countingBetween(former, master->instance) != GtidUse::None)
         return cannotPlan(
-            QStringLiteral("%1 has no transactions, and the binary logs of %2 may not hold all its data: rebuild -i %1")
-                .arg(name, above));
+                   QStringLiteral(
+                       "%1 has no transactions, and the binary logs of %2 may not hold all its data: rebuild -i %1")
+                       .arg(name, above))
+            .because(u"needs-rebuild");
     if (!own)
         return cannotPlan(
-            QStringLiteral(
-                "without GTIDs Baton cannot tell whether %1 has more than %2: rebuild it from there: rebuild -i %1")
-                .arg(name, above));
+                   QStringLiteral(
+                       "without GTIDs Baton cannot tell whether %1 has more than %2: rebuild it from there: rebuild -i %1")
+                       .arg(name, above))
+            .because(u"needs-rebuild");
     if (own->count > 0)
         return cannotPlan(
-            (former.supportsMySqlGtid()
-                 ? QStringLiteral(
-                     "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild saves them in a file "
-                     "first: rebuild -i %1; or, if their changes may stay on %1 alone: gtid-errant-inject-empty -i %1")
-                 : QStringLiteral("%1 has transactions that %2 lacks, %3 in all: %4. A rebuild saves them in a file "
-                                  "first: rebuild -i %1"))
-                .arg(name, above, QString::number(own->count), own->gtids));
+                   (former.supportsMySqlGtid()
+                        ? QStringLiteral(
+                            "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether "
+                            "it can save them: rebuild -i %1; or, if their changes may stay on %1 alone: gtid-errant-inject-empty -i %1")
+                        : QStringLiteral(
+                            "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether "
+                            "it can save them: rebuild -i %1"))
+                       .arg(name, above, QString::number(own->count), own->gtids))
+            .because(u"needs-rebuild", {name, above, transactionsText(own->count), own->gtids});
     return Done{};
 }
 
@@ -199,7 +204,8 @@ Status rejoin(const Change &change)
     if (const qint64 gone = countUnlogged(master->instance, former.instance); gone > 0)
         return cannotPlan(QStringLiteral("%2 has purged %3 that %1 lacks. Name a server that has them (-d), or rebuild "
                                          "it: rebuild -i %1")
-                              .arg(name, master->key().toString(), transactionsText(gone)));
+                              .arg(name, master->key().toString(), transactionsText(gone)))
+            .because(u"needs-rebuild");
     if (const QString doubt = doubtAboutLogs(master->instance, former.instance); !doubt.isEmpty())
         return cannotPlan(doubt);
     BATON_CHECK(knowsItsPlace(former.instance, master->instance));

@@ -523,11 +523,13 @@ Status makeWriteable(const Change &change)
          QStringLiteral("The operator requested this change."));
     if (change.order.orderer == Orderer::Person && isUnverified(change.server->marks))
         endDoubt(change);
-    const ServerPtr master = masterOf(change.fleet, change.server->key());
-    if (master && !master->instance.readOnly)
-        change.writer.plan().warnings
-            << QStringLiteral("its master %1 accepts writes as well: what is written on %2 is only there")
-                   .arg(master->key().toString(), change.name());
+    for (const InstanceKey &above : mastersAbove(change.fleet, change.server->key())) {
+        if (const ServerPtr master = change.fleet.find(above);
+            master && master != change.server && !master->instance.readOnly)
+            change.writer.plan().warnings
+                << QStringLiteral("its master %1 accepts writes as well: what is written on %2 is only there")
+                       .arg(master->key().toString(), change.name());
+    }
     return Done{};
 }
 

@@ -93,6 +93,10 @@ QString vetoOfLogs(const Standing &standing)
         return QStringLiteral("its SQL thread stopped by error %1 and cannot apply what it received")
             .arg(link.lastSqlErrno);
     }
+    // The backend's rows have neither the error's number nor the GTIDs that were received.
+    if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno == 0 && !link.lastSqlError.isEmpty()
+        && link.read != link.executed)
+        return QStringLiteral("its SQL thread has stopped with an error");
     return {};
 }
 

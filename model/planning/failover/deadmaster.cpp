@@ -107,9 +107,11 @@ Status checkSiblingsCanFollow(const FailoverCase &c)
     if (stranded.isEmpty())
         return Done{};
     return cannotPlan(
-        QStringLiteral("%1 replicates without GTID, so %2 could not be attached to it; set up GTID replication, or "
-                       "Pseudo-GTID (PseudoGTIDPattern), or promote it without them: recover -i %3")
-            .arg(c.successor->key().toString(), stranded.join(QStringLiteral(", ")), c.failed->key().toString()));
+               QStringLiteral(
+                   "%1 replicates without GTID, so %2 could not be attached to it; set up GTID replication, or "
+                   "Pseudo-GTID (PseudoGTIDPattern), or promote it without them: recover -i %3")
+                   .arg(c.successor->key().toString(), stranded.join(QStringLiteral(", ")), c.failed->key().toString()))
+        .because(u"strands-replicas", {c.successor->key().toString(), stranded.join(u", ")});
 }
 
 Status checkApplied(const FailoverCase &c, PlanPhase phase)
@@ -398,7 +400,9 @@ void writeAccount(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
 {
     const QString reason = kLostInRecovery.toString();
     const InstanceKey successor = c.successor->key();
-    writer.stage(QStringLiteral("Update downtimes"));
+    // If hooks do the promotion and no replica has to move, no earlier step is final.
+    const auto isFinal = [](const Stage &stage) { return stage.pointOfNoReturn && !stage.steps.isEmpty(); };
+    writer.stage(QStringLiteral("Update downtimes"), std::ranges::none_of(plan.stages, isFinal));
     writer.step(StepKind::BeginDowntime, c.failed->key(), QStringLiteral("It was replaced."), OnFailure::Continue)
         .text = reason;
     for (const InstanceKey &key : keysWith(plan, ReplicaFate::Lost)) {

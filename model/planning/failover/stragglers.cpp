@@ -57,11 +57,12 @@ Status mayFollow(const Server &replica, const Server &master, bool wasReplaced)
     return Error{
         ErrorCode::Conflict,
         (replica.instance.supportsMySqlGtid()
-             ? QStringLiteral("%1 has transactions that %2 lacks, %3 in all: %4. A rebuild saves them in a file "
-                              "first: detach-replica -i %1, and rebuild -i %1; or, if their changes may stay on %1 "
-                              "alone: gtid-errant-inject-empty -i %1")
+             ? QStringLiteral(
+                 "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether "
+                 "it can save them: rebuild -i %1; or, if their changes may stay on %1 "
+                 "alone: gtid-errant-inject-empty -i %1")
              : QStringLiteral(
-                 "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild saves them in a file first: detach-replica -i %1, and rebuild -i %1"))
+                 "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether it can save them: rebuild -i %1"))
             .arg(replica.key().toString(), master.key().toString(), QString::number(own->count), own->gtids),
         0};
 }

@@ -204,6 +204,7 @@ struct Plan {
     qint64 knownLoss = 0;
     QStringList warnings;
     bool leavesDetached = false; ///< of a preview: a server cannot be attached, for want of an account; not stored
+    bool deletesUnsaved = false; ///< of a rebuild's preview: the server's own transactions cannot be saved; not stored
     /// Why more than `knownLoss` may be lost; empty when that is ruled out. std::nullopt: the plan makes no statement about loss.
     std::optional<QString> unknownLoss{};
     QString successorAlias{}; ///< from DetectInstanceAliasQuery

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/base/jsonarray.h"
 #include "model/planning/plan/plan.h"
 #include "model/planning/plan/planwords.h"
 
@@ -27,15 +28,6 @@ InstanceKey keyFrom(const QJsonValue &json)
     const QJsonObject object = json.toObject();
     const QString host = object.value(u"host").toString();
     return host.isEmpty() ? InstanceKey{} : InstanceKey{host, object.value(u"port").toInt()};
-}
-
-template<typename Value, typename Convert>
-QJsonArray arrayOf(const QList<Value> &values, Convert convert)
-{
-    QJsonArray array;
-    for (const Value &value : values)
-        array << convert(value);
-    return array;
 }
 
 QJsonObject stepJson(const Step &step)

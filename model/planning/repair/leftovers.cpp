@@ -91,7 +91,7 @@ void restoreReplication(PendingRepair &repair, const QList<StepRecord> &steps, c
         if (kind == StepKind::DetachMasterHost)
             repair.interimSources << asDetached(before);
         else if (kind == StepKind::ReattachMasterHost)
-            repair.interimSources << InstanceKey{before.host.mid(2), before.port};
+            repair.interimSources << before.reattached();
         else if (changesSource(kind))
             repair.interimSources << record.step.other;
         if (const qint64 delay = record.prior[u"delay"].toInteger();

@@ -76,7 +76,7 @@ Status writeMoveBack(const Change &change, const PendingRepair &repair)
 {
     const Server &server = *change.server;
     const Replication &link = server.instance.replication;
-    if (link.master.isDetached() && InstanceKey{link.master.host.mid(2), link.master.port} == change.destination) {
+    if (link.master.isDetached() && link.master.reattached() == change.destination) {
         BATON_CHECK(change.writer.reattach(server.key()));
         Step &step = change.writer.plan().stages.last().steps.last();
         step.onFailure = OnFailure::Continue;

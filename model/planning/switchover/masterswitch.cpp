@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/switchover/masterswitch.h"
 
+#include "model/durability/eligibility.h"
 #include "model/durability/masterchange.h"
 #include "model/gtid/missingtransactions.h"
 #include "model/planning/acknowledgersteps.h"
@@ -523,6 +524,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     BATON_CHECK(checkOutsideGroup(master->instance));
     BATON_CHECK(answersNow(*master));
     BATON_CHECK(notFenced(*master));
+    BATON_CHECK(checkHoldsNoBackend(*master, policy));
     BATON_CHECK(checkNotReplaced(clusterAround(fleet, master->key()), *master));
 
     const bool forced = isForced(order);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/api/feed/feedsource.h"
 
+#include "model/json/jsontext.h"
 #include "model/json/recoveryjson.h"
 #include "model/topology/serverstatus.h"
 #include "server/usecases/json/detailsjson.h"
@@ -126,6 +127,8 @@ QByteArray FeedMessages::snapshot(bool isSummary) const
     for (const Readiness &readiness : m_fleet.readiness())
         writeReadiness(out, readiness, isSummary);
     out.endArray();
+    out.name("assessments");
+    out.raw(QJsonDocument(toJson(m_fleet.assessments())).toJson(QJsonDocument::Compact));
     out.name("node");
     writeNode(out, m_node.node());
     return members(out);
@@ -215,6 +218,13 @@ void writeRecord(JsonWriter &out, const Event &event, const WireContext &context
             },
             [&](const event::ReadinessChanged &e) {
                 kind(out, u"readiness-changed"), out.name("readiness"), writeReadiness(out, e.readiness);
+            },
+            [&](const event::AssessmentChanged &e) {
+                kind(out, u"assessment-changed"), out.name("assessment"),
+                    out.raw(jsonText(toJson(e.assessment)).toUtf8());
+            },
+            [&](const event::AssessmentRemoved &e) {
+                kind(out, u"assessment-removed"), out.text("cluster", e.clusterName);
             },
             [&](const event::NodeHealth &e) { kind(out, u"node-health"), out.name("node"), writeNode(out, e.node); },
             [](const auto &) {},

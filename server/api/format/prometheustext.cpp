@@ -122,6 +122,10 @@ void addFleetMetrics(MetricFamilies &out, const Scrape &scrape)
                      {"code", toString(finding.code)},
                      {"gate", toString(view.gate.gate)}});
     }
+    for (const Assessment &one : scrape.assessments)
+        out.add("cluster_state", "The state that baton status shows: 0 OK, 1 WARNING, 2 NOT-READY, 3 FAILED.",
+                int(ClusterState::Ok) - int(one.state()),
+                {{"cluster", clusterLabel(fleet, one.cluster)}, {"server", one.cluster}});
     for (const Readiness &one : scrape.readiness) {
         const QString cluster = clusterLabel(fleet, one.clusterName);
         out.add("cluster_ready", "1 when Baton would replace the master if it died now.", one.ready(),

@@ -17,6 +17,7 @@ struct Scrape {
     PublishingState publishing;
     QMap<QString, int> pendingEvents; ///< by the name of the webhook
     QMap<QString, qint64> rounds{};   ///< by the name of the loop
+    QList<Assessment> assessments{};
 };
 
 /// The answer to `/metrics`, in Prometheus' text format. Pure.

@@ -65,7 +65,9 @@ Result<InstanceKey> serverNamed(const HandlerParts &parts, const ApiRequest &req
 
 /// Whether a request for a change only wants to see its plan (`plan=1`), and the answer to that.
 bool wantsPlan(const ApiRequest &request);
-HttpReply planReply(const Result<Plan> &plan);
+HttpReply planReply(const HandlerParts &parts, const Result<Plan> &plan);
+/// The plan, with its danger and the state after it.
+QByteArray previewOf(const HandlerParts &parts, const Plan &plan);
 
 /// `[TopologyRecovery]` as recorded, or the error.
 HttpReply recoveriesReply(const Result<QList<Recovery>> &found, const WireContext &context);

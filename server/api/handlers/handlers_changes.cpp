@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/assessment/preview.h"
+#include "model/json/jsontext.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/destinations.h"
 #include "server/api/edge/forwarding.h"
@@ -88,15 +90,15 @@ QByteArray detailsOf(const HandlerParts &parts, const ChangeEnd &end, Answer tol
 HttpReply endReply(const HandlerParts &parts, const ChangeEnd &end, Answer told)
 {
     if (end.outdated)
-        return errorReply(end.status.error().message, 409, planToJson(end.plan));
+        return errorReply(end.status.error().message, 409, previewOf(parts, end.plan));
     const QString repeated =
         end.repeated ? QStringLiteral(" This was asked for before, and is not done again.") : QString();
-    const QString failure = end.status.ok() ? QString() : end.status.error().message;
-    if (!end.status.ok())
-        return warned(
-            errorReply(failure + (end.repeated && !failure.endsWith(u'.') ? QStringLiteral(".") : QString()) + repeated,
-                       500),
-            end.remarks.join(u' '));
+    if (!end.status.ok()) {
+        Error error = end.status.error();
+        error.message += (end.repeated && !error.message.endsWith(u'.') ? QStringLiteral(".") : QString()) + repeated;
+        return warned(errorReply(error), end.remarks.join(u' '));
+    }
+    const ReasonCode outcome{end.errors.isEmpty() ? QStringLiteral("done") : QStringLiteral("partly-done"), end.errors};
     const QString left =
         end.errors.isEmpty() ? QString() : QStringLiteral(" But: %1 (partly done)").arg(end.errors.join(u"; "));
     QStringList undone = end.remarks;
@@ -104,7 +106,8 @@ HttpReply endReply(const HandlerParts &parts, const ChangeEnd &end, Answer told)
         undone.prepend(QStringLiteral("partly done: %1.").arg(end.errors.join(u"; ")));
     const QString outage =
         end.outage ? QStringLiteral(" Nobody could write for %1.").arg(toHumanText(*end.outage)) : QString();
-    return warned(okReply(end.plan.summary + outage + left + repeated, detailsOf(parts, end, told)), undone.join(u' '));
+    return warned(okReply(end.plan.summary + outage + left + repeated, detailsOf(parts, end, told), outcome),
+                  undone.join(u' '));
 }
 
 /// orchestrator's client sends no request ids, yet asks again when an answer is lost. Where a second run would change something
@@ -124,8 +127,8 @@ void change(const HandlerParts &parts, const ApiRequest &request, const Responde
     if (wantsPlan(request)) {
         if (!order)
             return responder.answer(errorReply(order.error()));
-        return parts.changing.preview(*order,
-                                      [responder](const Result<Plan> &plan) { responder.answer(planReply(plan)); });
+        return parts.changing.preview(
+            *order, [parts, responder](const Result<Plan> &plan) { responder.answer(planReply(parts, plan)); });
     }
     parts.changing.carryOut(order, request.query(QStringLiteral("confirm")), asAsked(request, command.route),
                             [parts, responder, told = command.route.answer](const ChangeEnd &end) {
@@ -187,9 +190,15 @@ bool wantsPlan(const ApiRequest &request)
     return !plan.isEmpty() && plan != u"0" && plan != u"false";
 }
 
-HttpReply planReply(const Result<Plan> &plan)
+QByteArray previewOf(const HandlerParts &parts, const Plan &plan)
 {
-    return plan ? okReply(plan->summary, planToJson(*plan)) : errorReply(plan.error());
+    const WireContext &context = parts.context();
+    return jsonText(previewJson(plan, *parts.fleet.fleet(), context.policy, context.now)).toUtf8();
+}
+
+HttpReply planReply(const HandlerParts &parts, const Result<Plan> &plan)
+{
+    return plan ? okReply(plan->summary, previewOf(parts, *plan)) : errorReply(plan.error());
 }
 
 void bindChangeHandlers(Api &api, const HandlerParts &parts)

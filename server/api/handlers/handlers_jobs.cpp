@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/assessment/preview.h"
 #include "model/text/simpleduration.h"
 #include "server/api/handlers/markhandling.h"
 #include "server/usecases/jobbook.h"
@@ -72,6 +73,16 @@ Result<JobOrder> jobOrderOf(const HandlerParts &parts, const ApiRequest &request
     return order;
 }
 
+HttpReply jobPreviewReply(const Job &job)
+{
+    QJsonObject json = QJsonDocument::fromJson(jobJson(job, true)).object();
+    const bool switches =
+        std::ranges::any_of(job.plan.tasks, [](const auto &task) { return task.newMaster.isValid(); });
+    json.insert(u"danger", dangerJson(switches ? Wording{u"stops-writes"} : Wording(), job.order.cluster));
+    return okReply(json.value(u"text").toString().section(u'\n', 0, 0),
+                   QJsonDocument(json).toJson(QJsonDocument::Compact));
+}
+
 ApiHandler submitting(const HandlerParts &parts, JobKind kind)
 {
     return [parts, kind](const ApiRequest &request, const Responder &responder) {
@@ -84,7 +95,7 @@ ApiHandler submitting(const HandlerParts &parts, JobKind kind)
              confirmed = request.query(u"confirm"_s)] {
                 return isPreview ? book->preview(order) : book->submit(order, confirmed);
             },
-            jobReply);
+            wantsPlan(request) ? jobPreviewReply : jobReply);
     };
 }
 

@@ -209,11 +209,12 @@ HttpReply forPrometheus(const HandlerParts &parts)
     const QMap<QString, qint64> roundsByLoop{{QStringLiteral("analysis"), rounds.analysis.load()},
                                              {QStringLiteral("jobs"), rounds.jobs.load()},
                                              {QStringLiteral("store"), rounds.store.load()}};
-    HttpReply reply = textReply(200,
-                                prometheusText({node, measuresOf(*parts.ports.metrics, node, parts.context().wall),
-                                                parts.fleet.fleet(), parts.fleet.findings({}), parts.fleet.readiness(),
-                                                view ? view->publishing() : PublishingState(),
-                                                pending ? pending() : QMap<QString, int>(), roundsByLoop}));
+    HttpReply reply =
+        textReply(200,
+                  prometheusText(
+                      {node, measuresOf(*parts.ports.metrics, node, parts.context().wall), parts.fleet.fleet(),
+                       parts.fleet.findings({}), parts.fleet.readiness(), view ? view->publishing() : PublishingState(),
+                       pending ? pending() : QMap<QString, int>(), roundsByLoop, parts.fleet.assessments()}));
     reply.contentType = "text/plain; version=0.0.4; charset=utf-8";
     return reply;
 }

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/assessment/assess.h"
 #include "model/json/recoveryjson.h"
 #include "model/topology/fleetquestions.h"
 #include "server/api/handlers/handlers.h"
@@ -162,34 +163,25 @@ void explainServer(const HandlerParts &parts, const ApiRequest &request, const R
     explain(parts, parts.analysing.explain(key.value(), parts.node.node(), parts.context().policy), responder);
 }
 
-/// The readiness has the routes too, but a replication group has no readiness.
-QList<Explanation> withRoutes(const HandlerParts &parts, QList<Explanation> clusters)
-{
-    const PublishingState state = parts.ports.publishing ? parts.ports.publishing->publishing() : PublishingState();
-    for (Explanation &told : clusters) {
-        for (const DestinationState &one :
-             told.wrongRoutes.isEmpty() ? state.destinations : QList<DestinationState>()) {
-            if (const QString trouble = one.troubleByName.value(told.cluster->alias); !trouble.isEmpty())
-                told.wrongRoutes << QStringLiteral("%1: %2.").arg(one.name, trouble);
-        }
-    }
-    return clusters;
-}
-
 void explainCluster(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
 {
-    const auto told = parts.analysing.explain(request.value("clusterHint"), parts.node.node(), parts.context().policy);
-    explain(parts, told ? withRoutes(parts, {*told}).first() : told, responder);
+    explain(parts, parts.analysing.explain(request.value("clusterHint"), parts.node.node(), parts.context().policy),
+            responder);
 }
 
-void assessments(const HandlerParts &parts, const ApiRequest &, const Responder &responder)
+void assessments(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
 {
+    const auto text = [](const QList<Assessment> &all) {
+        return QJsonDocument(toJson(all)).toJson(QJsonDocument::Compact);
+    };
+    if (request.query(QStringLiteral("cached")) == u"1")
+        return responder.answer(jsonReply(text(parts.fleet.assessments())));
     const Policy &policy = parts.context().policy;
-    const QList<Explanation> all = withRoutes(parts, parts.analysing.explainAll(parts.node.node(), policy));
-    parts.work.ask<QList<StandingHistory>>(
+    const QList<Explanation> all = explainFleet(fleetFactsOf(parts.fleet, parts.node.node(), policy));
+    parts.work.ask<QList<OpenItems>>(
         [records = parts.ports.records, all, block = policy.recoveryBlock] { return records->openItemsOf(all, block); },
-        [responder, all](const Result<QList<StandingHistory>> &histories) {
-            responder.answer(jsonReply(assessmentsJson(all, histories)));
+        [responder, all, text](const Result<QList<OpenItems>> &items) {
+            responder.answer(jsonReply(text(assessAll(all, items))));
         });
 }
 

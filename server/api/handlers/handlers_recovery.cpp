@@ -87,10 +87,10 @@ static void recover(const HandlerParts &parts, const ApiRequest &request, const 
         order.successor = *candidate;
     }
     if (wantsPlan(request))
-        return parts.recovering.preview(order,
-                                        [responder](const Result<Plan> &plan) { responder.answer(planReply(plan)); });
+        return parts.recovering.preview(
+            order, [parts, responder](const Result<Plan> &plan) { responder.answer(planReply(parts, plan)); });
     order.confirmed = request.query(QStringLiteral("confirm"));
-    const auto answer = [responder, failed = *failed](const Result<RecoveredByHand> &recovered) {
+    const auto answer = [parts, responder, failed = *failed](const Result<RecoveredByHand> &recovered) {
         // With an error, the Details are the failed server's key.
         if (!recovered)
             return responder.answer(errorReply(recovered.error().message, 500, toJson(failed)));
@@ -98,13 +98,13 @@ static void recover(const HandlerParts &parts, const ApiRequest &request, const 
             return responder.answer(
                 errorReply(QStringLiteral("the topology has changed since the plan was made. Now it would be: %1")
                                .arg(recovered->outdated->summary),
-                           409, planToJson(*recovered->outdated)));
+                           409, previewOf(parts, *recovered->outdated)));
         const QString left = recovered->warnings.isEmpty()
             ? QString()
             : QStringLiteral(". But: %1").arg(recovered->warnings.join(u"; "));
         responder.answer(okReply(
             QStringLiteral("%1 took over from %2").arg(recovered->successor.toString(), failed.toString()) + left,
-            toJson(recovered->successor)));
+            toJson(recovered->successor), {QStringLiteral("done"), recovered->warnings}));
     };
     parts.recovering.recover(order, [parts, order, answer](const Result<RecoveredByHand> &recovered) {
         if (recovered.ok())

@@ -6,6 +6,7 @@
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/sessions/clientsessions.h"
+#include "server/steps/sessions/lockholders.h"
 
 namespace baton {
 
@@ -66,6 +67,24 @@ Answer askForWrites(Session &link, qint64 ended, const QString &sessionsQuery)
     if (counters.error || endedIn(counters) != ended)
         return counters;
     return link.ask(sessionsQuery + QStringLiteral("; ") + kCountersQuery);
+}
+
+/// The sessions that may hold the lock for which writes wait. Without their ages, so that the text stays the same.
+Result<QString> askForLockHolders(ServerJob &job)
+{
+    BATON_CHECK(job.look());
+    BATON_TRY(sessions, sessionsOf(job.link));
+    const auto waiter = std::ranges::find_if(sessions.list, &ServerSession::waitsForLock);
+    if (waiter == sessions.list.end())
+        return QString();
+    const LockHolders holders = lockHoldersFor(job.link, job.instance.version, sessions, waiter->id);
+    QStringList names;
+    for (const ServerSession &one : holders.sessions)
+        names << QStringLiteral("session %1 of %2@%3").arg(QString::number(one.id), one.user, one.host);
+    if (names.isEmpty())
+        return QString();
+    return (holders.isCertain || names.size() == 1 ? QStringLiteral(": ") : QStringLiteral(", one of these: "))
+        + nameSessions(names);
 }
 
 bool takesClientWrites(const Server &server)
@@ -201,7 +220,12 @@ void WriteWatch::look(const std::shared_ptr<const JobContext> &context, const In
         context->jobs.with<Answer>(key, kBudget, [ended, filters](ServerJob &job) -> Result<Answer> {
             return askForWrites(job.link, ended, filters ? waitingSessionsQuery() : kAllSessionsQuery);
         });
-    const std::lock_guard lock(m_mutex);
+    std::unique_lock lock(m_mutex);
+    const bool isLocked = m_seen[key].told.hindrance == WriteHindrance::Lock;
+    lock.unlock();
+    const QString holders =
+        isLocked ? context->jobs.with<QString>(key, kBudget, askForLockHolders).valueOr({}) : QString();
+    lock.lock();
     Seen &seen = m_seen[key];
     seen.isLookedAt = false;
     // The filter may have failed for lack of temporary space, which says nothing about commits.
@@ -212,7 +236,9 @@ void WriteWatch::look(const std::shared_ptr<const JobContext> &context, const In
     // The probes report a server that does not answer at all.
     if (!answer.ok() || (answer->error && isConnectionError(answer->error->native)))
         return;
-    const WriteTrouble trouble = troubleAfter(key, *answer, at);
+    WriteTrouble trouble = troubleAfter(key, *answer, at);
+    if (trouble.hindrance == WriteHindrance::Lock)
+        trouble.text += holders;
     if (trouble == seen.told)
         return;
     seen.told = trouble;

@@ -182,7 +182,7 @@ ChangeEnd JobRunner::carryOut(const JobStep &step, QString &hookOutput)
     const InstanceKey &server = step.order.server;
     const QString reason = kRestartReason.toString() + QString::number(job.id);
     ChangeOrder order = step.order;
-    order.by = orderedByHolder(job.order.by, holderOfJob(job.id));
+    order = orderedByHolder(order, job.order.by, holderOfJob(job.id));
     switch (step.effect) {
     case JobEffect::BeginDowntime:
         return {m_parts.marking.beginDowntime(job.order.by, server, job.order.by, reason, kRestartDowntime)};
@@ -246,8 +246,8 @@ void JobRunner::closeIfWritable(const Job &job)
 {
     const QString command = commandForWritable(job, *m_parts.fleet());
     if (!command.isEmpty()) // the steps after the hook try again
-        (void)m_parts.changes.carryOut(
-            {command, job.drained, {}, {}, orderedByHolder(job.order.by, holderOfJob(job.id))}, {}, {});
+        (void)m_parts.changes.carryOut(orderedByHolder({command, job.drained}, job.order.by, holderOfJob(job.id)), {},
+                                       {});
 }
 
 /// A failover that only repoints the server is no reason: a hook that is killed half way may leave its server down.

@@ -36,13 +36,21 @@ QString clusterOfProblem(const Facts &facts, const QHash<InstanceKey, ClusterPtr
     return facts.clusterName;
 }
 
+/// No server is writable, and the finding's code is no reason for an alert. A server without replicas may be read-only on purpose.
+bool lacksOnlyWriter(const Finding &finding)
+{
+    const Facts &facts = finding.facts;
+    return !isDetection(finding.code) && facts.nobodyWrites && facts.countReplicas > 0
+        && (finding.code == AnalysisCode::NoProblem || facts.lastCheckValid);
+}
+
 QJsonObject problemData(const FindingView &view, const QString &cluster)
 {
     const Finding &finding = view.finding;
     const Facts &facts = finding.facts;
     const QString server = facts.key.toString();
-    const QString code = toString(
-        finding.code == AnalysisCode::NoProblem ? AnalysisCode::NoWriteableMasterStructureWarning : finding.code);
+    const QString code =
+        toString(lacksOnlyWriter(finding) ? AnalysisCode::NoWriteableMasterStructureWarning : finding.code);
     const QString title = u"%1 on %2"_s.arg(code, server);
     QString summary = u"%1: %2"_s.arg(title, asSentence(finding.description));
     if (!view.gate.open())
@@ -62,9 +70,8 @@ bool needsAlert(const Finding &finding)
         return true;
     if (finding.onlyTold || finding.skippableDueToDowntime)
         return false;
-    // A read-only server without replicas may stand alone on purpose.
     return isDetection(finding.code) || finding.code == AnalysisCode::DeadMasterWithoutReplicas
-        || (finding.code == AnalysisCode::NoProblem && finding.facts.nobodyWrites && finding.facts.countReplicas > 0);
+        || lacksOnlyWriter(finding);
 }
 
 ServerPtr serverOfAlert(const FleetSnapshot &fleet, const QJsonObject &data)
@@ -207,6 +214,53 @@ Alerts durabilityAlerts(const QList<Readiness> &clusters, const FleetSnapshot &f
     return alerts;
 }
 
+Alerts promotionAlerts(const QList<Assessment> &assessments, const FleetSnapshot &fleet)
+{
+    Alerts alerts;
+    const QString code = toString(AnalysisCode::NoWriteableMasterStructureWarning);
+    for (const Assessment &one : assessments) {
+        if (one.state() != ClusterState::Failed || one.problems.first().what.code != u"promotion-unfinished")
+            continue;
+        const ServerPtr chosen = fleet.find(one.problems.first().servers.first());
+        if (!chosen || hasOwnDowntime(chosen->marks))
+            continue;
+        const QString server = chosen->key().toString();
+        const QJsonObject about{{u"cluster"_s, one.alias.isEmpty() ? one.cluster : one.alias},
+                                {u"server"_s, server},
+                                {u"code"_s, code},
+                                {u"reason"_s, toString(Gate::NotActionable)}};
+        alerts.insert(alertKey(kProblemAlert, server),
+                      alertData(about, true, u"%1 on %2"_s.arg(code, server), toText(one.problems.first().what)));
+    }
+    return alerts;
+}
+
+Alerts withVerdicts(Alerts alerts, const QList<Assessment> &assessments)
+{
+    QHash<QString, std::pair<ClusterState, Assessment>> byServer;
+    for (const Assessment &one : alerts.isEmpty() ? QList<Assessment>() : assessments) {
+        for (const ClusterProblem &problem : one.problems) {
+            auto &[state, own] = byServer[problem.servers.value(0).toString()];
+            state = one.state();
+            own.problems << problem;
+        }
+    }
+    for (auto &&[key, data] : alerts.asKeyValueRange()) {
+        const auto found = byServer.constFind(data.value(u"server").toString());
+        if (found == byServer.cend() || alertType(key) == kRecoveryAlert)
+            continue;
+        QStringList lines;
+        for (const QJsonValue step : nextStepsJson(found->second))
+            lines << nextStepLines(step);
+        const QString title = data.value(u"title").toString();
+        data.insert(u"state", toString(found->first));
+        if (alertType(key) == kProblemAlert)
+            data = alertData(data, data.value(u"severity") == u"critical"_s, title,
+                             u"%1: %2"_s.arg(data.value(u"code").toString(), lines.join(u' ').simplified()));
+    }
+    return alerts;
+}
+
 void explainResolutions(QList<Notice> &notices, const FleetSnapshot &fleet)
 {
     for (Notice &notice : notices) {
@@ -231,6 +285,25 @@ Alerts brakeAlerts(const FailoverBrake &brake)
                        u"No automatic recovery starts: %1. Remedy: %2"_s.arg(verdict.why, verdict.remedy))}};
 }
 
+void AlertTracker::notePlans(const QList<Assessment> &assessments, Mono now)
+{
+    constexpr Duration kUntilSettled = 5s; // probes, and the policy of a new master, follow the end of a plan
+    m_inPlans.removeIf([&](const auto &one) { return now - one.value().seen > kUntilSettled; });
+    for (const Assessment &one : assessments) {
+        for (const auto &[server, patience] : one.inPlans.asKeyValueRange())
+            m_inPlans.insert(server.toString(), {now, patience});
+    }
+}
+
+/// `age` is that of the alert's cause, so that a series of plans that fail does not hide it.
+bool AlertTracker::waitsForPlan(const QString &key, const QJsonObject &alert, Duration age) const
+{
+    const auto plan = m_inPlans.constFind(alert[u"server"].toString());
+    const bool isSplitBrain =
+        alert[u"code"] == toString(AnalysisCode::TwoWriteableMasters) || alert[u"reason"] == u"split-brain"_s;
+    return plan != m_inPlans.cend() && age < plan->patience && !isSplitBrain && alertType(key) != kRecoveryAlert;
+}
+
 QList<Notice> AlertTracker::update(const Alerts &current, Mono now, Wall wall, Alerts &open)
 {
     QList<Notice> notices;
@@ -245,7 +318,8 @@ QList<Notice> AlertTracker::update(const Alerts &current, Mono now, Wall wall, A
             || (alertType(key) == kReplicaAlert && open.contains(key) && current.contains(key));
         // A failover passes through states that last only a moment, so a reason has to be seen twice.
         const QString withReason = key + u' ' + current.value(key).value(u"reason").toString();
-        if (isDelayed && now - since < (m_differsSince.contains(withReason) ? 1 : 2) * kProblemDelay)
+        if (waitsForPlan(key, current.value(key), now - since)
+            || (isDelayed && now - since < (m_differsSince.contains(withReason) ? 1 : 2) * kProblemDelay))
             waiting.insert({{key, since}, {withReason, since}});
         else
             notices << changeAlert(key, current.value(key), wall, open);

@@ -33,6 +33,12 @@ Alerts recoveryAlerts(const QList<Notice> &notices, const Alerts &open);
 /// as it is in `open`.
 Alerts durabilityAlerts(const QList<Readiness> &clusters, const FleetSnapshot &fleet, const Alerts &open);
 
+/// An alert for each cluster that accepts no writes because nobody has promoted the server that a failover chose.
+Alerts promotionAlerts(const QList<Assessment> &assessments, const FleetSnapshot &fleet);
+
+/// Gives each alert about a server the state of its cluster. The server's problems and next steps become the summary of `alert.problem`.
+Alerts withVerdicts(Alerts alerts, const QList<Assessment> &assessments);
+
 /// Marks the resolved alerts that have ended only because their server is in downtime or was forgotten.
 void explainResolutions(QList<Notice> &notices, const FleetSnapshot &fleet);
 
@@ -46,10 +52,19 @@ public:
     /// A problem, or a lack of protection, must last, or be gone, this long. A failover normally ends it sooner.
     static constexpr Duration kProblemDelay = 10s;
 
+    /// Before each update(): alerts about the servers of a running plan wait until it has ended or is overdue.
+    void notePlans(const QList<Assessment> &assessments, Mono now);
     /// To be called about once a second. Changes `open` by what it returns.
     QList<Notice> update(const Alerts &current, Mono now, Wall wall, Alerts &open);
 
 private:
+    struct InPlan {
+        Mono seen;
+        Duration patience;
+    };
+    bool waitsForPlan(const QString &key, const QJsonObject &alert, Duration age) const;
+
+    QHash<QString, InPlan> m_inPlans; ///< by server
     QHash<QString, Mono> m_differsSince;
 };
 

@@ -252,7 +252,10 @@ Status Notifier::look()
     const FleetPtr fleet = m_parts.fleet();
     notices << m_servers.look(*fleet, m_mostLag, m_parts.clock.now(), wall, after.servers);
     BATON_TRY(alerts, currentAlerts(*fleet, notices, after));
-    notices << m_alerts.update(alerts, m_parts.clock.now(), wall, after.alerts);
+    const QList<Assessment> assessments = m_parts.assessments();
+    alerts.insert(promotionAlerts(assessments, *fleet));
+    m_alerts.notePlans(assessments, m_parts.clock.now());
+    notices << m_alerts.update(withVerdicts(alerts, assessments), m_parts.clock.now(), wall, after.alerts);
     explainResolutions(notices, *fleet);
     resolveForFormerNodes(after.nodes);
     after.accepted.clear();
@@ -329,7 +332,7 @@ void Notifier::tickFromMemory(const UnrecordedAlerts::NodeState &node)
         m_hasLackedBackend = true;
     const Wall wall = m_parts.clock.wall();
     const auto problems = [this](const Alerts &open) {
-        return problemAlerts(m_parts.findings(), *m_parts.fleet(), open);
+        return withVerdicts(problemAlerts(m_parts.findings(), *m_parts.fleet(), open), m_parts.assessments());
     };
     const auto send = [this](const QList<Notice> &notices, bool onlyToPagers) {
         for (const Notice &notice : notices) {

@@ -26,6 +26,7 @@ public:
         std::function<std::shared_ptr<const QList<Job>>()> jobs{}; ///< see JobBook::held()
         std::function<QStringList()> allNodes{}; ///< the host names of the raft nodes; empty unless all of them respond
         std::function<QList<Readiness>()> readiness = [] { return QList<Readiness>(); };
+        std::function<QList<Assessment>()> assessments = [] { return QList<Assessment>(); };
     };
     struct Options {
         QList<WebhookSpec> webhooks; ///< they stay when it is reconfigured

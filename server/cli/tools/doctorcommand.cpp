@@ -174,7 +174,9 @@ QString checkupText(const Checkup &checkup)
     QHash<QString, int> counts;
     for (const auto &[cluster, checks] : checkup.clusters) {
         lines << QString() << printable(u"Cluster %1 (%2)"_s.arg(cluster->name, serverNamesOf(*cluster).join(u", ")));
-        lines << (checks.isEmpty() ? QStringList{u"  No problem found."_s} : checkLines(checks));
+        lines << (checks.isEmpty()
+                      ? QStringList{u"  No problem found in the settings. `baton status` shows the state."_s}
+                      : checkLines(checks));
         for (const Check &check : checks)
             ++counts[check.rule == kUnknownRule ? check.rule : toString(check.severity)];
     }

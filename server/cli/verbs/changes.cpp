@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/api/wholecommands.h"
+#include "model/assessment/preview.h"
 #include "model/planning/changes/changetext.h"
 #include "model/text/simpleduration.h"
 #include "server/cli/verbs/service.h"
@@ -46,6 +47,8 @@ Status showPlan(Call &call, const QJsonObject &json)
     call.say(withWholeCommands(describePlan(plan, {})).section(u'\n', 0, -2)); // the last line is for `-c`
     if (plan.outage)
         call.say(u"Writes stop for about %1."_s.arg(toHumanText(*plan.outage)));
+    for (const QString &line : afterwardsLines(json))
+        call.say(withWholeCommands(line));
     return Done{};
 }
 
@@ -56,17 +59,20 @@ Result<int> confirmAndRun(Call &call, Service &service, const QStringList &flags
         return kExitDone;
     BATON_CHECK(call.confirm());
     BATON_TRY(response, service.carryOut(commandOf(call), flags, plan, query));
-    QString message = response[u"Message"].toString();
+    const QJsonValue reason = response[u"Reason"]; // a leader of version 0.10.0 sends none
+    const QString message = response[u"Message"].toString();
     call.json.insert(u"result", response[u"Details"]);
     call.json.insert(u"message", message);
-    if (message.contains(u"(partly done)"))
+    if (reason.isObject() ? reason[u"code"] == u"partly-done"_s : message.contains(u"(partly done)"))
         return Error{ErrorCode::Conflict,
                      u"The change was made only in part. baton explain says what is left to do."_s};
-    const QString master = nameOf(response[u"Details"][u"SuccessorKey"]);
-    if (message.section(u" But: "_s, 1) == plan[u"warnings"].toVariant().toStringList().join(u"; ")) // shown already
-        message = message.section(u" But: "_s, 0, 0);
-    const QString news = message.startsWith(plan[u"summary"].toString()) ? QString() : message;
-    call.say((master.isEmpty() ? u"Done. "_s + news : u"Done. The master is now %1."_s.arg(master)).trimmed());
+    const QJsonValue details = response[u"Details"];
+    const QString master = nameOf(commandOf(call) == u"recover" ? details : details[u"SuccessorKey"]);
+    call.say(master.isEmpty() ? u"Done."_s : u"Done. The master is now %1."_s.arg(master));
+    for (const QJsonValue note : reason[u"args"].toArray()) {
+        if (!plan[u"warnings"].toArray().contains(note))
+            call.say(u"Note: "_s + withWholeCommands(note.toString()));
+    }
     return kExitDone;
 }
 
@@ -96,7 +102,8 @@ Result<int> change(Call &call)
     const QString query = call.arguments.force ? u"force=true"_s : QString();
     const Result<QJsonObject> planned = service.plan(commandOf(call), flags, query);
     if (!planned) {
-        static const QRegularExpression destination(uR"((?<=[ (])-d\b)"_s); // the service names the flag of `-c`
+        // The service names the flag of `-c`. In advice to use another command, it stays.
+        static const QRegularExpression destination(uR"(-i \S+ -d\b(*SKIP)(*F)|(?<=[ (])-d\b)"_s);
         return Error{planned.error().code,
                      QString(planned.error().message).replace(destination, u"--"_s + verbFlags(call.spec).first())};
     }
@@ -174,6 +181,8 @@ Result<int> restart(Call &call)
     BATON_TRY(response, service.carryOut(commandOf(call), flags, plan));
     BATON_TRY(job, service.followJob(response[u"Details"]));
     call.json.insert(u"result", job);
+    if (!job[u"leftUndone"].toArray().isEmpty())
+        return Error{ErrorCode::Conflict, u"The job was done only in part. baton explain says what is left to do."_s};
     return kExitDone;
 }
 

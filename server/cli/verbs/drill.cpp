@@ -324,7 +324,7 @@ private:
         const Status back = await([&]() -> Status {
             BATON_TRY(server, probe(old));
             Status joined = server.instance.replicaRunning() ? Done{} : order(u"rejoin"_s, flags);
-            if (joined || !joined.error().message.contains(u"rebuild", Qt::CaseInsensitive))
+            if (joined || joined.error().reason.code != u"needs-rebuild")
                 return joined;
             isKept = !mayRebuild;
             if (isKept)

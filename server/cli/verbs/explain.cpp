@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/verbs/service.h"
 
-#include "model/api/wholecommands.h"
+#include "model/assessment/assessment.h"
 
 namespace baton::verbs {
 
@@ -16,22 +16,11 @@ static Result<QJsonValue> explanationOf(Service &service, const QString &name)
     const Result<QString> server = service.serverNamed(name);
     if (!server)
         return cluster;
+    if (Result<QJsonValue> own = service.get(u"v2/explain/"_s + encoded(*server));
+        own && (*own)[u"cluster"][u"ClusterName"] == *server)
+        return own; // a master stands for its cluster
     BATON_TRY(key, InstanceKey::parse(*server));
     return service.get(u"v2/explain/instance/%1/%2"_s.arg(encoded(key.host), QString::number(key.port)));
-}
-
-static QStringList linesOfStep(const QJsonValue &step, const Service &service)
-{
-    QStringList lines{withWholeCommands(step[u"problem"].toString())};
-    for (const QJsonValue consequence : step[u"consequences"].toArray())
-        lines << u"  Effect: "_s + withWholeCommands(consequence.toString());
-    if (const QString action = step[u"action"].toString(); !action.isEmpty())
-        lines << u"  Next: "_s + action;
-    for (const QString &command : step[u"command"].toString().split(u'\n', Qt::SkipEmptyParts))
-        lines << u"  Run: "_s + service.forThisService(command);
-    if (const QString risky = step[u"riskyCommand"].toString(); !risky.isEmpty())
-        lines << u"  Otherwise: "_s + service.forThisService(risky) << u"    "_s + step[u"price"].toString();
-    return lines;
 }
 
 Result<int> explain(Call &call)
@@ -44,7 +33,7 @@ Result<int> explain(Call &call)
     call.json.insert(u"assessment", explanation[u"assessment"]);
     QStringList lines;
     for (const QJsonValue step : steps)
-        lines << linesOfStep(step, service);
+        lines << nextStepLines(step, [&service](const QString &line) { return service.forThisService(line); });
     if (steps.isEmpty())
         lines << explanation[u"summary"].toString();
     if (call.arguments.evidence)

@@ -198,7 +198,7 @@ Result<int> prepare(Call &call)
     BATON_TRY(config, init::openConfig(call.arguments.config));
     if (!config.hasLogin() && config.settings.serverAccounts.isEmpty())
         return Error{ErrorCode::Conflict, u"%1 has no login for the servers. Run baton init first."_s.arg(config.path)};
-    config.settings.doctorSilencedRules << u"route"_s; // the proxy may be set up later
+    config.settings.doctorSilencedRules << u"route"_s << u"proxy-restart"_s; // the proxy may be set up later
     BATON_TRY(servers, serversToPrepare(call, config.settings));
     BATON_TRY(admin, askForAdministrator(call, config.settings));
     BATON_TRY(found, examineWhole(call, admin, servers));

@@ -113,7 +113,8 @@ QString nameOf(const QJsonValue &key)
 
 bool deletesUnsaved(const QJsonObject &plan)
 {
-    return !plan[u"warnings"].toVariant().toStringList().filter(u"CANNOT be saved").isEmpty();
+    const QStringList warnings = plan[u"warnings"].toVariant().toStringList();
+    return plan[u"deletesUnsaved"].toBool(!warnings.filter(u"CANNOT be saved").isEmpty()); // the text is for 0.10.0
 }
 
 Service::Service(Call &call, const ClientArguments &login, const QSslConfiguration &tls) : m_call(&call)
@@ -168,7 +169,8 @@ Result<QJsonValue> Service::ask(const QString &path, const QByteArray &method, b
     if (!response)
         return down(response.error(), isChange);
     if ((*response)[u"Code"] == u"ERROR"_s)
-        return Error{ErrorCode::Conflict, (*response)[u"Message"].toString()};
+        return Error{ErrorCode::Conflict, (*response)[u"Message"].toString()}.because(
+            (*response)[u"Reason"][u"code"].toString());
     return *response;
 }
 

@@ -100,7 +100,8 @@ QString roleOf(const QJsonValue &server, const QString &master, const QString &d
         words << u"DOWN"_s;
     else if (server[u"ReadOnly"].toBool() == isMaster)
         words << (isMaster ? u"READ-ONLY"_s : u"WRITABLE"_s);
-    else if (!source.isEmpty() && !(server[u"Slave_IO_Running"].toBool() && server[u"Slave_SQL_Running"].toBool()))
+    if (server[u"IsLastCheckValid"].toBool() && !source.isEmpty()
+        && !(server[u"Slave_IO_Running"].toBool() && server[u"Slave_SQL_Running"].toBool()))
         words << u"NOT REPLICATING"_s;
     if (server[u"HasReplicationFilters"].toBool())
         words << u"filtered"_s;

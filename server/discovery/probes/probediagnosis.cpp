@@ -91,7 +91,10 @@ std::optional<ProbeResult> diagnose(const OpenConnections &connections, bool las
     if (!session.sets.isEmpty() && !session.sets.first().isEmpty())
         return living(connections.key, waitingText(session.sets.first()));
     if (last)
-        return living(connections.key, QStringLiteral("closes every connection that probes it"));
+        return living(
+            connections.key,
+            QStringLiteral(
+                "responds, but no probe of it finishes: the link is too slow, or the connection gets closed"));
     return std::nullopt;
 }
 

@@ -271,6 +271,26 @@ bool concludes(const ProbeScript &script, const Answer &answer, ProbeMemory &mem
     return true;
 }
 
+/// Asks once for each new error. Without the privilege, the coordinator's message has to do.
+void addWorkerError(Session &session, const Replication &before, Replication &link)
+{
+    const bool isKnown = link.lastSqlError == before.lastSqlError && !before.workerError.isNull();
+    link.workerError = isKnown ? before.workerError : QString();
+    if (isKnown || !link.lastSqlError.contains(u"replication_applier_status_by_worker"))
+        return;
+    const ResultSet errors =
+        session
+            .ask(QStringLiteral("SELECT CHANNEL_NAME AS channel, LAST_ERROR_MESSAGE AS error FROM "
+                                "performance_schema.replication_applier_status_by_worker WHERE LAST_ERROR_NUMBER = %1")
+                     .arg(link.lastSqlErrno))
+            .sets.value(0);
+    link.workerError = QStringLiteral(""); // not null
+    for (qsizetype row = 0; row < errors.size(); ++row) {
+        if (errors.text(u"channel", row) == link.channel)
+            link.workerError = errors.text(u"error", row);
+    }
+}
+
 ProbeScript scriptOf(quint32 wanted, const Manner &manner)
 {
     ProbeScript script;
@@ -364,8 +384,10 @@ ProbeResult probe(Session &session, ProbeMemory &memory, const Instance &before)
         result.instance = std::move(read);
         result.answered = true;
         if (concludes(script, answer, memory, result))
-            return result;
+            break;
     }
+    if (result.complete)
+        addWorkerError(session, before.replication, result.instance.replication);
     return result;
 }
 

@@ -288,7 +288,7 @@ StepOutcome attach(ServerJob &job, const Entrance &to, Threads starts, const Clo
         return done;
     Error error = done.status.error();
     error.message += QStringLiteral("; rebuild it: rebuild -i %1").arg(job.instance.key.toString());
-    return failed(error);
+    return failed(error.because(u"needs-rebuild"));
 }
 
 QString describeOwn(ServerJobs &jobs, const InstanceKey &replica, const InstanceKey &master)

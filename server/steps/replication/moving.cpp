@@ -317,7 +317,7 @@ StepOutcome reattachMasterHost(ServerJob &job, const Clock &clock, Deadline dead
     const Replication &link = job.instance.replication;
     if (!link.master.isDetached())
         return {Done{}, QStringLiteral("it was not detached")};
-    const InstanceKey master{link.master.host.mid(2), link.master.port};
+    const InstanceKey master = link.master.reattached();
     const Coordinates position = link.gtidUse == GtidUse::None ? link.executed : Coordinates{};
     const ReplicationWords words = changeWordsFor(job);
     const Status stopped = stopThreads(job);

@@ -16,9 +16,9 @@ bool isDeniedByMaster(const Step &step, const StepOutcome &outcome)
         step.kind == StepKind::PointTo || step.kind == StepKind::Match || step.kind == StepKind::Fetch;
     if (!repoints || outcome.status.ok())
         return false;
-    // Baton's own login gives 1045 too, with another text.
+    // Baton's own login gives 1045 too.
     const Error &error = outcome.status.error();
-    return error.message.contains(u"cannot replicate from")
+    return error.reason.code == u"io-thread-error"
         && (error.native == kAccessDenied || error.message.contains(u"(empty) username"));
 }
 

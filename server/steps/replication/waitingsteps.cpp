@@ -120,7 +120,8 @@ Status awaitConnected(ServerJob &job, const Clock &clock, Deadline deadline)
                          QStringLiteral("%1 cannot replicate from %2: %3 (%4)")
                              .arg(job.instance.key.toString(), link.master.toString(), link.lastIoError)
                              .arg(link.lastIoErrno),
-                         link.lastIoErrno};
+                         link.lastIoErrno}
+                .because(u"io-thread-error");
         if (deadline.passed(clock.now()))
             return Error{ErrorCode::Timeout,
                          QStringLiteral("%1 has not connected to %2 yet: %3")

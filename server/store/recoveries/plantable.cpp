@@ -365,6 +365,18 @@ Result<QList<Plan>> PlanTable::openPlans()
     return plans;
 }
 
+Result<QList<std::pair<Plan, Wall>>> PlanTable::openPlansSince()
+{
+    QList<std::pair<Plan, Wall>> plans;
+    BATON_CHECK(m_database.read(
+        QStringLiteral("select json, (select min(created_at) from baton_plan earlier where "
+                       "earlier.recovery_uid = baton_plan.recovery_uid) from baton_plan where state = 'open'"),
+        {}, [&](const Row &row) {
+            plans.append({planFromJson(jsonFrom(row.text(0))).valueOr({}), fromMicroseconds(row.number(1))});
+        }));
+    return plans;
+}
+
 Result<QList<RunningPlan>> PlanTable::runningPlans()
 {
     QList<RunningPlan> plans;

@@ -91,6 +91,8 @@ public:
     Result<QHash<QString, Plan>> plans(const QStringList &uids);
     /// Those of any process.
     Result<QList<Plan>> openPlans();
+    /// The same, each with the time of its first revision.
+    Result<QList<std::pair<Plan, Wall>>> openPlansSince();
     /// The same with their progress.
     Result<QList<RunningPlan>> runningPlans();
     /// The open plans by which Baton repairs one of these servers.

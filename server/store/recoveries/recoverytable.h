@@ -54,13 +54,6 @@ struct Registration {
     Duration blockLeft = Duration::zero();
 };
 
-/// A recovery that has to leave its block period before another one may begin.
-struct BlockingRecovery {
-    QString uid;
-    Duration left = Duration::zero();
-    bool open = false; ///< it has not even ended (Gate::RecoveryInProgress)
-};
-
 /// Which recoveries are listed. Empty fields do not restrict.
 struct RecoveryFilter {
     static constexpr int kPageSize = 20;

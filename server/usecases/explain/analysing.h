@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/usecases/explain/explaining.h"
+#include "server/usecases/explain/explanationtext.h"
 
 namespace baton {
 
@@ -20,12 +20,13 @@ public:
     /// Why a cluster, or a server, is or is not being recovered. `node` is the one that would recover it.
     Result<Explanation> explain(const QString &hint, const NodeFacts &node, const Policy &policy) const;
     Result<Explanation> explain(const InstanceKey &key, const NodeFacts &node, const Policy &policy) const;
-    /// Each cluster, but not the trees that have only old masters and lost replicas of other clusters.
-    QList<Explanation> explainAll(const NodeFacts &node, const Policy &policy) const;
 
 private:
     const FleetView &m_fleet;
     const Clusters &m_clusters;
 };
+
+/// What the view shows now. `node` is the one that would recover. Any thread.
+FleetFacts fleetFactsOf(const FleetView &view, const NodeFacts &node, const Policy &policy);
 
 } // namespace baton

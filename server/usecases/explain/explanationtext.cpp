@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/usecases/explain/explanationtext.h"
 #include "model/analysis/rules.h"
+#include "model/assessment/assess.h"
 #include "model/text/printable.h"
 #include "model/topology/grouptext.h"
 #include "model/topology/multisource.h"
-#include "server/usecases/assessment/assess.h"
-#include "server/usecases/explain/explaining.h"
 
 namespace baton {
 
@@ -140,17 +140,14 @@ QStringList admissionLines(Blockers present)
     return lines << u"  Not stopped: "_s + actions(present, false);
 }
 
-void addAdvice(QStringList &lines, const Explanation &told, const StandingHistory &history)
+QStringList problemLines(const Assessment &assessment)
 {
-    QStringList routes, commands;
-    for (const QString &sentence : told.wrongRoutes)
-        routes << u"  "_s + printable(sentence);
-    for (const ClusterProblem &problem : assess(told, history).problems) {
-        for (const AdvisedCommand &command : problem.commands)
-            commands << u"  "_s + printable(shellLine(command));
+    QStringList lines;
+    for (const QJsonValue step : nextStepsJson(assessment)) {
+        for (const QString &line : nextStepLines(step))
+            lines << u"  "_s + printable(line);
     }
-    addPart(lines, u"Proxies and stores"_s, routes);
-    addPart(lines, u"Next commands, which lose no rows"_s, commands);
+    return lines;
 }
 
 QString recordLine(Wall at, const InstanceKey &key, const QString &what)
@@ -159,6 +156,22 @@ QString recordLine(Wall at, const InstanceKey &key, const QString &what)
 }
 
 } // namespace
+
+QString summaryText(const Explanation &told, const Assessment &assessment)
+{
+    constexpr qsizetype kMostTold = 3;
+    QStringList sentences;
+    for (const ClusterProblem &problem : assessment.problems.mid(0, kMostTold))
+        sentences << toText(problem.what);
+    if (const qsizetype more = assessment.problems.size() - kMostTold; more > 0)
+        sentences << u"Further problems: %1."_s.arg(more);
+    if (!sentences.isEmpty())
+        return sentences.join(u' ');
+    if (!told.ofCluster)
+        return u"Nothing is wrong with %1."_s.arg(told.server->key().toString());
+    return u"Nothing is wrong in cluster %1."_s.arg(told.cluster->name)
+        + (told.silenced.isEmpty() ? QString() : u" Servers that are in downtime or ignored do not count."_s);
+}
 
 QString outcomeText(const Recovery &recovery)
 {
@@ -176,7 +189,8 @@ QString outcomeText(const Recovery &recovery)
 
 QString explanationText(const Explanation &told, const StandingHistory &history, Mono now)
 {
-    QStringList lines{headline(told), summaryWithRecord(told, history)};
+    const Assessment assessment = assess(told, history);
+    QStringList lines{headline(told), printable(summaryText(told, assessment))};
     if (told.server)
         lines << contactOf(*told.server, now) << placeOf(told.server->instance);
     if (history.appliedNothingSince != Wall{})
@@ -191,6 +205,7 @@ QString explanationText(const Explanation &told, const StandingHistory &history,
         analyses << recordLine(change.at, change.key, change.code);
     for (const AuditEntry &entry : history.audit)
         decisions << recordLine(entry.at, entry.key, u"%1: %2"_s.arg(entry.type, entry.message));
+    addPart(lines, u"State: "_s + toString(assessment.state()).toUpper(), problemLines(assessment));
     addPart(lines, u"What is wrong"_s, findings);
     if (told.server) {
         const QString server = told.server->key().toString();
@@ -199,7 +214,6 @@ QString explanationText(const Explanation &told, const StandingHistory &history,
                 admissionLines(told.blockers));
     }
     addPart(lines, u"Durability"_s, told.protection ? protectionLines(*told.protection) : QStringList());
-    addAdvice(lines, told, history);
     addPart(lines, u"Recoveries"_s, recoveries);
     addPart(lines, u"What was found"_s, analyses);
     addPart(lines, u"What was decided and done"_s, decisions);

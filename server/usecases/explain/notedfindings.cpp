@@ -25,12 +25,17 @@ constexpr qsizetype kLongestNoted = 400;
 QJsonObject notedForm(const FindingView &view)
 {
     const Finding &finding = view.finding;
+    QJsonArray args;
+    for (const QString &arg : view.gate.reason.args)
+        args << arg.left(kLongestNoted);
     return {{u"host"_s, finding.key().host},
             {u"port"_s, finding.key().port},
             {u"code"_s, toString(finding.code)},
             {u"gate"_s, toString(view.gate.gate)},
             {u"why"_s, view.gate.why.left(kLongestNoted)},
             {u"remedy"_s, view.gate.remedy},
+            {u"reason"_s, view.gate.reason.code},
+            {u"args"_s, args},
             {u"verdict"_s, toString(finding.evidence.verdict)},
             {u"evidence"_s, finding.evidence.why.left(kLongestNoted)}};
 }
@@ -57,6 +62,7 @@ FindingView notedView(const QJsonObject &object)
     view.gate.gate = byName(text(u"gate"_s), Gate::ShadowMode);
     view.gate.why = text(u"why"_s);
     view.gate.remedy = text(u"remedy"_s);
+    view.gate.reason = {text(u"reason"_s), object.value(u"args").toVariant().toStringList()};
     return view;
 }
 

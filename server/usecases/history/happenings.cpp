@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/history/happenings.h"
 
+#include "model/jobs/job.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoveryquestions.h"
 #include "server/store/tables/audittable.h"
-#include "server/usecases/explain/explaining.h"
+#include "server/usecases/explain/explanationtext.h"
 
 #include <algorithm>
 
@@ -34,7 +35,7 @@ Happening happeningOf(const AuditedAct &change)
     QString text =
         change.outcome == toString(PlanState::Done) ? change.text : u"%1: %2"_s.arg(change.outcome, change.text);
     if (!change.by.isEmpty())
-        text += u" By "_s + change.by;
+        text += u" By "_s + authorText(change.by);
     return {change.at, change.server.toString(), change.what, text.simplified()};
 }
 

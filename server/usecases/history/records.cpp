@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/history/records.h"
 
+#include "model/assessment/replicationtrouble.h"
 #include "model/jobs/job.h"
 #include "model/json/jsontext.h"
 #include "server/store/recoveries/plantable.h"
@@ -9,7 +10,6 @@
 #include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/nametable.h"
 #include "server/store/tables/recordkinds.h"
-#include "server/usecases/explain/replicationtrouble.h"
 
 namespace baton {
 
@@ -59,16 +59,31 @@ static bool wasRecoveredIn(const Cluster &cluster, const QString &alias, const I
         || cluster.formerNames.contains(successor.toString());
 }
 
-Result<QList<StandingHistory>> Records::openItemsOf(const QList<Explanation> &all, const RecoveryBlock &block) const
+static bool changesAnyOf(const Explanation &told, const QList<InstanceKey> &changed)
+{
+    const auto isChanged = [&changed](const Explanation::Stray &one) { return changed.contains(one.server->key()); };
+    return std::ranges::any_of(changed, [&told](const InstanceKey &key) { return told.cluster->find(key) != nullptr; })
+        || std::ranges::any_of(told.oldMasters, isChanged) || std::ranges::any_of(told.lostReplicas, isChanged);
+}
+
+Result<QList<OpenItems>> Records::openItemsOf(const QList<Explanation> &all, const RecoveryBlock &block) const
 {
     RecoveryTable recoveries(m_database);
     BATON_TRY(jobs, pausedJobsIn(m_database));
     BATON_TRY(unacknowledged, m_unacknowledged.all(m_clock.wall()));
     BATON_TRY(standing, recoveries.standing());
-    QList<StandingHistory> histories;
+    BATON_TRY(plans, PlanTable(m_database).openPlansSince());
+    QList<QList<InstanceKey>> changed;
+    for (const auto &[plan, since] : std::as_const(plans))
+        changed << changedBy(plan);
+    QList<OpenItems> histories;
     for (const Explanation &told : all) {
         const Cluster &cluster = *told.cluster;
-        StandingHistory &history = histories.emplaceBack();
+        OpenItems &history = histories.emplaceBack();
+        for (qsizetype i = 0; i < plans.size(); ++i) {
+            if (changesAnyOf(told, changed.at(i)))
+                history.plans.append({plans.at(i).first, m_clock.wall() - plans.at(i).second});
+        }
         for (const Job &job : std::as_const(jobs)) {
             if (job.order.cluster == cluster.alias || cluster.find(job.plan.master))
                 history.pausedJobs.insert(job.id, publicJson(job).value(u"line").toString());
@@ -96,10 +111,7 @@ Result<StandingHistory> Records::historyOf(const Explanation &told, const Recove
 {
     BATON_TRY(past, told.ofCluster ? ofCluster(told) : ofServer(told.server->key()));
     BATON_TRY(open, openItemsOf({told}, block));
-    StandingHistory history = open.first();
-    history.recoveries = past.recoveries;
-    history.analyses = past.analyses;
-    history.audit = past.audit;
+    StandingHistory history{open.first(), past.recoveries, past.analyses, past.audit};
     if (told.server && !replicationTrouble(*told.server).isEmpty()) {
         const Coordinates &applied = told.server->instance.replication.relayLog;
         BATON_TRY(since, CoordinatesTable(m_database).stoodSince(told.server->key(), applied));

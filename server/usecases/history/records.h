@@ -5,7 +5,7 @@
 #include "server/store/recoveries/recoveryquestions.h"
 #include "server/store/tables/topologyhistory.h"
 #include "server/store/tables/topologytable.h"
-#include "server/usecases/explain/explaining.h"
+#include "server/usecases/explain/explanationtext.h"
 #include "server/usecases/history/audittrail.h"
 #include "server/usecases/history/happenings.h"
 #include "server/usecases/history/unacknowledged.h"
@@ -30,7 +30,7 @@ public:
     /// What is recorded of the server or cluster that is explained.
     Result<StandingHistory> historyOf(const Explanation &told, const RecoveryBlock &block) const;
     /// For each of them, only what an assessment needs.
-    Result<QList<StandingHistory>> openItemsOf(const QList<Explanation> &all, const RecoveryBlock &block) const;
+    Result<QList<OpenItems>> openItemsOf(const QList<Explanation> &all, const RecoveryBlock &block) const;
     /// Of a server's key, or of a cluster.
     template<typename Subject>
     Result<QList<Happening>> happenings(const Subject &subject) const

@@ -3,13 +3,13 @@
 #include "server/usecases/json/recordjson.h"
 
 #include "model/analysis/rules.h"
+#include "model/assessment/assess.h"
 #include "model/json/clusterjson.h"
 #include "model/json/evidencejson.h"
 #include "model/json/findingjson.h"
 #include "model/json/recoveryjson.h"
 #include "model/readiness/clusterstatement.h"
 #include "server/recovery/findingviews.h"
-#include "server/usecases/assessment/assess.h"
 #include "server/usecases/json/detailsjson.h"
 
 #include <QJsonDocument>
@@ -109,40 +109,10 @@ static void writeProtection(JsonWriter &out, const std::optional<Protection> &pr
         out.null();
 }
 
-static QJsonObject assessmentJson(const Explanation &told, const Assessment &assessment)
-{
-    QJsonArray strays;
-    for (const auto &[role, servers] :
-         {std::pair{"old-master", &told.oldMasters}, {"lost-replica", &told.lostReplicas}}) {
-        for (const Explanation::Stray &one : *servers)
-            strays << QJsonObject{{QStringLiteral("server"), one.server->key().toString()},
-                                  {QStringLiteral("role"), QLatin1String(role)}};
-    }
-    QJsonObject json = toJson(assessment);
-    json.insert(u"cluster", told.cluster->name);
-    json.insert(u"alias", told.cluster->alias);
-    json.insert(u"detached", strays);
-    return json;
-}
-
-QByteArray assessmentsJson(const QList<Explanation> &clusters, const Result<QList<StandingHistory>> &histories)
-{
-    QMultiMap<std::pair<ClusterState, QString>, QJsonObject> worstFirst;
-    for (qsizetype i = 0; i < clusters.size(); ++i) {
-        const Explanation &told = clusters.at(i);
-        const Assessment assessment = histories ? assess(told, histories->at(i)) : assess(told, histories.error());
-        worstFirst.insert({assessment.state(), told.cluster->alias}, assessmentJson(told, assessment));
-    }
-    QJsonArray all;
-    for (const QJsonObject &one : std::as_const(worstFirst))
-        all << one;
-    return QJsonDocument(all).toJson(QJsonDocument::Compact);
-}
-
-static void writeAssessment(JsonWriter &out, const Explanation &told, const Assessment &assessment)
+static void writeAssessment(JsonWriter &out, const Assessment &assessment)
 {
     out.name("assessment");
-    out.raw(QJsonDocument(assessmentJson(told, assessment)).toJson(QJsonDocument::Compact));
+    out.raw(QJsonDocument(toJson(assessment)).toJson(QJsonDocument::Compact));
     out.name("nextSteps");
     out.raw(QJsonDocument(nextStepsJson(assessment)).toJson(QJsonDocument::Compact));
 }
@@ -151,8 +121,9 @@ void writeExplanation(JsonWriter &out, const Explanation &told, const Result<Sta
                       const ClusterInfo &info, const QByteArray &instance, const WireContext &context)
 {
     const StandingHistory known = history ? history.value() : StandingHistory();
+    const Assessment assessment = history ? assess(told, known) : assess(told, history.error());
     out.beginObject();
-    out.text("summary", summaryWithRecord(told, known));
+    out.text("summary", summaryText(told, assessment));
     out.name("cluster");
     write(out, info);
     out.name("server");
@@ -171,7 +142,7 @@ void writeExplanation(JsonWriter &out, const Explanation &told, const Result<Sta
         out.null();
     }
     writeProtection(out, told.protection);
-    writeAssessment(out, told, assess(told, history));
+    writeAssessment(out, assessment);
     out.name("findings");
     writeFindings(out, told.findings, context);
     out.name("gates");

@@ -39,7 +39,4 @@ void writeHappening(JsonWriter &out, const Happening &happening);
 void writeNode(JsonWriter &out, const NodeFacts &node);
 QByteArray planToJson(const Plan &plan);
 
-/// `histories` are in the order of `clusters`. The result has the worst cluster first.
-QByteArray assessmentsJson(const QList<Explanation> &clusters, const Result<QList<StandingHistory>> &histories);
-
 } // namespace baton

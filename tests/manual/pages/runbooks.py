@@ -33,7 +33,7 @@ class MasterDown(OnMySql):
             self.sb.fault(name, "kill9")
         self.baton.resume()
         self.show_state("explain", "--accept-loss", code=1)
-        self.show("--accept-loss", has="db2:3306 took over")
+        self.show("--accept-loss", has="The master is now db2:3306")
 
 
 class OldMasterRejoined(OnMySql):
@@ -121,7 +121,7 @@ class OldMasterRebuilt(Rebuilding):
         self.start_old_master()
         self.wait(lambda: "is back: made read-only" in self.baton.log_text(), process.HANG_LIMIT, "db1 is not fenced")
         self.write_only_on("n1")
-        self.show("rejoin", code=1, has="A rebuild saves them in a file first")
+        self.show("rejoin", code=1, has="A rebuild deletes them, and says first whether it can save them")
         with Restarter(self.sb, supervises=True):
             self.show("rebuild", has="are saved in")
         self.assert_rebuilt("n1")

@@ -48,7 +48,7 @@ class WithVerbs(Managed):
             raise
 
     def follow_advice(self, problem: str, kind: str = "Run") -> None:
-        words = shlex.split(self.await_output(rf"{problem}.*\n(?:  (?:Effect|Next): .*\n)*  {kind}: (.*)", "explain", "shop")[1])
+        words = shlex.split(self.await_output(rf"{problem}.*\n(?:  (?:Effect|Next|Run): .*\n)*?  {kind}: (.*)", "explain", "shop")[1])
         subprocess.run([self.baton.binary, *words[1:], *(["--yes"] if words[0] == "baton" else [])], check=True, timeout=LIMIT,
                        stdout=subprocess.DEVNULL)
         self.wait(lambda: problem not in self.verb(None, "explain", "shop"), LIMIT, f"'{problem}' stays")
@@ -308,7 +308,7 @@ class FollowingAdvice(WithVerbs):
     def test_a_detached_replica_is_not_first_advised_to_take_writes(self):
         lone = self.sb.node("n3")
         lone.sql(f"STOP {self.kind.replica_word}; RESET {self.kind.replica_word} ALL")
-        self.await_output("Next: .*baton rejoin .* --to MASTER\n  Otherwise: .*set-writeable.*\n.*second master", "explain", lone.address)
+        self.await_output("Next: .*baton rejoin .* --to MASTER`.\n  Otherwise: .*set-writeable.*\n.*second master", "explain", lone.address)
         self.verb(0, "rejoin", lone.address, "--to", self.sb.master.address, "--yes")
         self.await_ok()
 
@@ -318,7 +318,8 @@ class FollowingAdvice(WithVerbs):
         for name in ("n3", "n1"):
             self.sb.fault(name, "kill9")
         self.baton.resume()
-        self.await_output("Next: Start .*\n  Otherwise: baton failover shop --accept-loss.*\n.*lose acknowledged rows", "explain", "shop")
+        self.await_output("Next: Bring .* back.*\n  Otherwise: baton failover shop --accept-loss.*\n.*lose acknowledged rows",
+                          "explain", "shop")
         self.assertIn("--accept-loss", self.verb(4, "failover", "shop", "--yes"))
         self.assertFalse(servers.writeable(self.sb.node("n2")))
         self.follow_advice("allows no failover", "Otherwise")

@@ -153,8 +153,8 @@ private Q_SLOTS:
     void explains()
     {
         ServiceFixture fixture;
-        QVERIFY(
-            fixture.json("/api/v2/explain/main")[u"summary"].toString().startsWith(QStringLiteral("Nothing is wrong")));
+        QVERIFY(fixture.json("/api/v2/explain/main")[u"summary"].toString().startsWith(
+            u"Baton would not fail over: RecoverMaster"));
         fixture.fleet.views = {fixture.deadMaster()};
         const QJsonValue explanation = fixture.json("/api/v2/explain/main");
         QVERIFY(

@@ -104,7 +104,9 @@ private Q_SLOTS:
             {QStringLiteral("node-health"), event::NodeHealth{fixture.node.facts}},
             {QStringLiteral("plan-begun"), event::ChangeBegun{QStringLiteral("change:1"), {}}},
             {QStringLiteral("plan-ended"),
-             event::ChangeEnded{QStringLiteral("change:1"), {}, false, true, {QStringLiteral("why")}}}};
+             event::ChangeEnded{QStringLiteral("change:1"), {}, false, true, {QStringLiteral("why")}}},
+            {QStringLiteral("assessment-changed"), event::AssessmentChanged{}},
+            {QStringLiteral("assessment-removed"), event::AssessmentRemoved{}}};
         // Acknowledgements are told as changes of the recoveries they are of.
         QCOMPARE(size_t(events.size()), std::variant_size_v<Event> - 1);
         std::thread([&] {
@@ -128,7 +130,7 @@ private Q_SLOTS:
         // A reader that connects later finds the recovery, its plan and its step in the snapshot.
         Reader late(fixture.service->port());
         const QJsonObject snapshot = late.at(1);
-        QCOMPARE(snapshot[u"seq"].toString(), reader.at(21)[u"seq"].toString());
+        QCOMPARE(snapshot[u"seq"].toString(), reader.at(23)[u"seq"].toString());
         QCOMPARE(snapshot[u"recoveries"][0][u"steps"].toArray().size(), 1);
         QVERIFY(snapshot[u"recoveries"][0][u"plan"].isObject());
     }

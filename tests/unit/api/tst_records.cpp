@@ -150,7 +150,8 @@ private Q_SLOTS:
     {
         ServiceFixture fixture;
         const QByteArray path = "/api/v2/explain/instance/db1/3301";
-        QCOMPARE(fixture.json(path)[u"summary"].toString(), QStringLiteral("Nothing is wrong with db1:3301."));
+        QCOMPARE(fixture.json(path)[u"summary"].toString(),
+                 u"Baton would not fail over: RecoverMasterClusterFilters does not name cluster db1:3301.");
         fixture.fleet.views = {fixture.deadMaster()};
         AnalysisTable table(*fixture.store.database);
         const InstanceKey key{QStringLiteral("db1"), 3301};

@@ -29,7 +29,11 @@ struct Discovering {
     ReadinessKeeper keeper{
         store.db(),     cluster.clock, {[this] { return cluster.fleet(); }, [] { return NodeFacts(); }}, trials, {},
         cluster.events, metrics};
-    WatchedFleet watched{watch, cluster.monitor, keeper, writer, instances};
+    AssessmentKeeper assessments{store.db(), clock, {}, cluster.events};
+    struct NoDestinations final : PublishingView {
+        PublishingState publishing() const override { return {}; }
+    } publisher;
+    WatchedFleet watched{watch, cluster.monitor, keeper, assessments, publisher, writer, instances};
     Latch answered;
     Result<ServerPtr> answer = Error{};
     QList<InstanceKey> stored; ///< at the moment of the answer

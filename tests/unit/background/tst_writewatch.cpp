@@ -40,6 +40,8 @@ struct Hindrance {
     Answer answer(const QString &host, const QString &statements)
     {
         std::unique_lock lock(mutex);
+        if (!statements.contains(u"SHOW ") && statements.startsWith(u"SELECT ")) // for the holders of a lock
+            return {{ResultSet()}, {}};
         if (!statements.contains(u"SHOW ")) {
             if (writesTakeLonger) // the second question is asked when the first one has been judged
                 looked.wait_for(lock, 1s, [this, first = looks] { return !writesTakeLonger || looks >= first + 2; });

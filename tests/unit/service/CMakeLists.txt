@@ -11,7 +11,7 @@ baton_add_test(unit/service
     tst_recoverydispatcher.cpp tst_singlemaster.cpp tst_switchhooks.cpp tst_takeoversinmemory.cpp
     tst_largefleet.cpp tst_splitbrainalerts.cpp tst_watchinmemory.cpp
     memorydurability.cpp tst_policiesinmemory.cpp memorypartitions.cpp tst_policiesandfaults.cpp
-    tst_repairsinmemory.cpp tst_waitingcommits.cpp tst_assessments.cpp
-  ALONE tst_assessments.cpp
+    tst_repairsinmemory.cpp tst_waitingcommits.cpp tst_assessments.cpp printedadvice.cpp memoryverdicts.cpp
+  ALONE tst_assessments.cpp memoryverdicts.cpp
   OPTIMISED PARTS 6
   LINK baton_cli baton_service baton_memoryfleet)

@@ -148,6 +148,9 @@ private:
     QString told(const QString &host);
     bool isReported(const QString &host, const GtidSet &errant);
     void excuseWritesInPromotions();
+    // The laws of the verdict (memoryverdicts.cpp).
+    QString evidentFault(const Seen &seen) const;
+    QStringList wrongVerdicts(const Seen &seen) const;
 
     static constexpr QStringView kOtherMaster = u"x"; ///< of a second cluster, which Baton does not recover
 

@@ -202,7 +202,7 @@ QStringList MemoryLife::complaints()
     if (!m_service->real.backendSync.node().isLeader)
         wrong << u"no node leads"_s;
     return wrong + namesLeadToTheWriter(seen) + (hasPolicy() ? policyComplaints(seen) : commitsWait(seen))
-        + proxyAndJobs(seen);
+        + proxyAndJobs(seen) + wrongVerdicts(seen);
 }
 
 /// What /api/master/ answers for the alias, and for the address of the master and of each server that follows it.

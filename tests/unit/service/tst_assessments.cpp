@@ -1,10 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/assessment/assess.h"
+#include "model/assessment/assess.h"
+#include "model/assessment/preview.h"
 #include "server/usecases/explain/analysing.h"
 #include "tests/support/loglines.h"
 #include "tests/support/testmain.h"
+#include "tests/unit/service/memoryshop.h"
 #include "tests/unit/service/policysite.h"
+#include "tests/unit/service/printedadvice.h"
 
 using namespace baton;
 using namespace baton::test;
@@ -26,14 +29,15 @@ class TstAssessments : public QObject
             const Clusters clusters(real.watched, policy);
             const Analysing analysing(real.watched, clusters);
             const NodeFacts node = real.backendSync.node();
-            const QList<Explanation> all = analysing.explainAll(node, policy);
-            const QList<StandingHistory> histories = *real.records.openItemsOf(all, policy.recoveryBlock);
+            const QList<Explanation> all = explainFleet(fleetFactsOf(real.watched, node, policy));
+            const QList<OpenItems> histories = *real.records.openItemsOf(all, policy.recoveryBlock);
             QStringList words;
             for (qsizetype i = 0; i < all.size(); ++i) {
                 const Explanation one = *analysing.explain(all.at(i).cluster->name, node, policy);
                 last = assess(all.at(i), histories.at(i));
-                if (toJson(last) != toJson(assess(one, real.records.historyOf(one, policy.recoveryBlock))))
-                    words << u"the list and the cluster differ"_s;
+                if (last != assess(one, *real.records.historyOf(one, policy.recoveryBlock))
+                    || !real.assessments.all().contains(last))
+                    words << u"the list, the feed and the cluster differ"_s;
                 words << toString(last.state());
                 for (const ClusterProblem &problem : std::as_const(last.problems))
                     words << u"%1 %2"_s.arg(problem.what.code, problem.servers.value(0).host);
@@ -41,11 +45,42 @@ class TstAssessments : public QObject
             return words.join(u", ");
         }
 
-        /// Runs the command of the most urgent problem, and returns its error.
+        /// Runs the commands of the most urgent problem, and returns their errors.
         QString followAdvice() const
         {
-            const AdvisedCommand command = last.problems.first().commands.value(0);
-            return service->make(command.name, command.server.host, command.options.value(u"to"_s).section(u':', 0, 0));
+            QString errors;
+            for (const AdvisedCommand &command : last.problems.first().commands)
+                errors += runPrinted(*service, command);
+            return errors;
+        }
+
+        /// The danger of a change, and the problems that its preview announces.
+        QString preview(const QString &command, const QString &server, const QString &destination = {}) const
+        {
+            const Result<Plan> plan = service->changes.preview(
+                {command, {server, 3306}, destination.isEmpty() ? InstanceKey() : InstanceKey{destination, 3306}});
+            if (!plan)
+                return plan.error().message;
+            const QJsonObject json = previewJson(*plan, *service->watch.fleet(), policy, world.clock.now());
+            QStringList words{json[u"danger"][u"code"].toString(u"harmless"_s),
+                              json[u"afterwards"][u"protection"][u"code"].toString()};
+            for (const QJsonValue problem : json[u"afterwards"][u"problems"].toArray())
+                words << problem[u"code"].toString();
+            return words.join(u' ').simplified();
+        }
+
+        /// One of the faults that a command can end. It may be refused.
+        void disturb(QRandomGenerator &random)
+        {
+            const QString host = world.hosts.at(1 + random.bounded(int(world.hosts.size()) - 1));
+            switch (random.bounded(6)) {
+            case 0: return stop(host);
+            case 1: return servers.with(host, [](MemoryServer &server) { server.stopReplication(false, true); });
+            case 2: return void(service->make(u"detach-replica-master-host"_s, host));
+            case 3: return void(service->make(u"relocate"_s, host, u"b"_s));
+            case 4: return void(service->real.marking.beginDowntime(u"dba"_s, {u"a"_s, 3306}, u"dba"_s, u"work"_s, 1h));
+            default: return servers.kill(host);
+            }
         }
 
         void stop(const QString &host)
@@ -150,6 +185,187 @@ private Q_SLOTS:
         scope.key = {u"a"_s, 3306};
         QVERIFY(site.service->real.marking.acknowledge(u"dba"_s, scope, u"checked"_s).ok());
         QCOMPARE(site.verdict(), u"warning, old-master-down a");
+    }
+
+    void liftingABlockerIsTheSecondChoiceIfTheFailoverCanLoseRows()
+    {
+        for (const DurabilityPolicy policy : {DurabilityPolicy::Unmanaged, DurabilityPolicy::Lossless}) {
+            Site site(policy);
+            site.servers.write(u"a"_s);
+            QCOMPARE(site.verdict(), u"ok");
+            QVERIFY(site.service->real.marking.beginDowntime(u"dba"_s, {u"a"_s, 3306}, u"dba"_s, u"work"_s, 1h).ok());
+            VirtualTime::pass(5s);
+            site.servers.kill(u"a"_s);
+            QVERIFY(site.verdict().endsWith(u"recovery-blocked a"));
+            const ClusterProblem &blocker = site.last.problems.last();
+            QCOMPARE(blocker.riskyCommand.value_or(blocker.commands.value(0)).name, u"end-downtime");
+            QCOMPARE(blocker.commands.isEmpty(), policy == DurabilityPolicy::Unmanaged);
+        }
+    }
+
+    void doingAsAdvisedEndsAllProblems_data()
+    {
+        QTest::addColumn<quint32>("seed");
+        for (quint32 seed = 1; seed <= 6; ++seed)
+            QTest::addRow("%u", seed) << seed;
+    }
+    void doingAsAdvisedEndsAllProblems()
+    {
+        QFETCH(quint32, seed);
+        QRandomGenerator random(seed);
+        Site site(DurabilityPolicy(seed % 3), u"a b c d"_s);
+        QCOMPARE(site.verdict(), u"ok");
+        QCOMPARE(site.servers.write(u"a"_s), 1);
+        for (int count = 0; count < 4; ++count)
+            site.disturb(random);
+        QStringList verdicts;
+        while ((verdicts << site.verdict()).last() != u"ok") {
+            QVERIFY2(verdicts.size() < 8, qPrintable(verdicts.join(u'\n')));
+            for (const ClusterProblem &problem : std::as_const(site.last.problems)) {
+                if (problem.action.code == u"start-server")
+                    site.servers.start(problem.servers.first().host);
+                for (const AdvisedCommand &command : problem.commands)
+                    QCOMPARE(runPrinted(*site.service, command), u"");
+            }
+        }
+        QVERIFY(verdicts.size() > 1);
+        QCOMPARE(site.servers.picture().count(u'*'), 1);
+        QVERIFY(site.servers.write(u"a"_s) > 0);
+        VirtualTime::pass(2s);
+        for (const QString &host : site.world.hosts)
+            QCOMPARE(site.servers.state(host).executed.toString(), site.servers.state(u"a"_s).executed.toString());
+    }
+
+    void aPreviewSaysWhatTheServersShowAfterwards()
+    {
+        Site site;
+        QCOMPARE(site.verdict(), u"ok");
+        site.servers.write(u"a"_s);
+        QCOMPARE(site.preview(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s), u"stops-writes protected");
+        QCOMPARE(site.preview(u"reset-replica"_s, u"c"_s), u"resets-replication protected leaves-cluster");
+        QCOMPARE(site.preview(u"relocate"_s, u"c"_s, u"b"_s), u"harmless protected");
+        QCOMPARE(site.service->make(u"relocate"_s, u"c"_s, u"b"_s), u"");
+        QCOMPARE(site.verdict(), u"ok");
+        QVERIFY(site.preview(u"set-writeable"_s, u"c"_s).startsWith(u"adds-writer two-writers"));
+        QVERIFY(site.service->changes.preview({u"set-writeable"_s, {u"c"_s, 3306}})
+                    ->warnings.join(u' ')
+                    .contains(u"a:3306 accepts writes"));
+        QCOMPARE(site.preview(u"stop-replica"_s, u"b"_s), u"ends-protection unprotected not-replicating");
+        QCOMPARE(site.service->make(u"stop-replica"_s, u"b"_s), u"");
+        QCOMPARE(site.verdict(), u"not-ready, not-replicating b");
+        QCOMPARE(site.preview(u"start-replica"_s, u"b"_s), u"harmless protected");
+    }
+
+    void aPreviewSaysThatCommitsWillWait()
+    {
+        Site site(DurabilityPolicy::Strict, u"a b"_s);
+        QCOMPARE(site.verdict(), u"ok");
+        QCOMPARE(site.preview(u"stop-replica"_s, u"b"_s).section(u' ', 0, 1), u"blocks-commits unprotected");
+        QCOMPARE(site.service->make(u"stop-replica"_s, u"b"_s), u"");
+        QCOMPARE(site.servers.write(u"a"_s), 0);
+    }
+
+    void aMasterWithTheBackendIsNotReplaced()
+    {
+        Site site(DurabilityPolicy::Unmanaged);
+        site.policy.backendServer = {u"a"_s, 3306};
+        site.start(DurabilityPolicy::Unmanaged);
+        QCOMPARE(site.verdict(), u"not-ready, failover-blocked a");
+        QVERIFY(site.preview(u"graceful-master-takeover-auto"_s, u"a"_s).contains(u"holds Baton's backend"));
+    }
+
+    void aPromotionThatIsLeftToHooksCanBeFinishedAsAdvised()
+    {
+        Site site(DurabilityPolicy::Unmanaged, u"a b"_s);
+        QStringList hooks;
+        site.world.equip = [&hooks](Environment &environment, const KilledFlag &) {
+            environment.runHook = [&hooks](const HookCommand &command) {
+                hooks << command.text;
+                return Result<HookExit>(HookExit{0});
+            };
+        };
+        site.policy.applyPromotion = false;
+        site.settings.postMasterFailoverProcesses = {u"promote {successorHost} {isSuccessful}"_s};
+        site.start(DurabilityPolicy::Unmanaged);
+        site.servers.write(u"a"_s);
+        VirtualTime::pass(10s);
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.verdict(), u"failed, promotion-unfinished b");
+        QCOMPARE(hooks, QStringList{u"promote b true"_s});
+        QCOMPARE(site.followAdvice(), u"");
+        QCOMPARE(site.verdict(), u"not-ready, old-master-down a");
+        QCOMPARE(site.servers.picture(), u"b*");
+    }
+
+    void anUnfinishedPromotionWaitsForTheRowsOfTheReturnedMaster()
+    {
+        Site site(DurabilityPolicy::Unmanaged, u"a b"_s);
+        site.policy.applyPromotion = false;
+        site.start(DurabilityPolicy::Unmanaged);
+        site.servers.write(u"a"_s);
+        VirtualTime::pass(10s);
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.verdict(), u"failed, promotion-unfinished b");
+        site.servers.start(u"a"_s);
+        site.servers.with(u"a"_s, [](MemoryServer &server) { server.variables[u"read_only"_s] = u"OFF"_s; });
+        QCOMPARE(site.servers.write(u"a"_s), 1);
+        site.servers.with(u"a"_s, [](MemoryServer &server) { server.variables[u"read_only"_s] = u"ON"_s; });
+        for (const QString &action : {u"catch-up-first"_s, u"finish-promotion"_s}) {
+            QCOMPARE(site.verdict(), u"failed, promotion-unfinished b");
+            QCOMPARE(site.last.problems.first().action.code, action);
+            QCOMPARE(site.followAdvice(), u"");
+        }
+        QCOMPARE(site.servers.state(u"b"_s).executed.toString(), site.servers.state(u"a"_s).executed.toString());
+        QCOMPARE(site.servers.write(u"b"_s), 1);
+    }
+
+    void aClusterWithoutAWritableServerPages_data()
+    {
+        QTest::addColumn<QString>("code");
+        QTest::newRow("nobody promotes") << "promotion-unfinished";
+        QTest::newRow("the replicas are stopped too") << "master-read-only";
+    }
+    void aClusterWithoutAWritableServerPages()
+    {
+        QFETCH(QString, code);
+        Settings settings = MemorySite::settings();
+        settings.policy.applyPromotion = false;
+        MemoryShop shop(settings);
+        if (code == u"master-read-only") {
+            shop.world.servers.with(u"a"_s, [](MemoryServer &server) { server.variables[u"read_only"_s] = u"ON"_s; });
+            for (const QString &host : {u"b"_s, u"c"_s})
+                shop.world.servers.with(host, [](MemoryServer &server) { server.stopReplication(true, true); });
+        } else {
+            shop.world.servers.kill(u"a"_s);
+        }
+        VirtualTime::pass(60s);
+        QCOMPARE(shop.service->real.assessments.all().first().problems.first().what.code, code);
+        QVERIFY(std::ranges::any_of(shop.site.pager.events(), [](const QJsonObject &event) {
+            return event[u"type"] == u"alert.problem"_s && event[u"data"][u"severity"] == u"critical"_s;
+        }));
+    }
+
+    void aFailoverPagesOnlyWhenItIsOverdue_data()
+    {
+        QTest::addColumn<int>("seconds");
+        QTest::newRow("slow") << 25;
+        QTest::newRow("overdue") << 55;
+    }
+    void aFailoverPagesOnlyWhenItIsOverdue()
+    {
+        QFETCH(int, seconds);
+        Settings settings = MemorySite::settings();
+        settings.preFailoverProcesses = QStringList(seconds > 30 ? 2 : 1, u"announce"_s);
+        settings.policy.hasHooksBeforeFailover = true;
+        MemoryShop shop(settings);
+        shop.site.failoverHookTime = seconds * 1s;
+        shop.world.servers.kill(u"a"_s);
+        VirtualTime::pass(22s);
+        QCOMPARE(shop.service->real.assessments.all().first().problems.first().what.code, u"failover-running");
+        QCOMPARE(shop.site.openAlerts(), QStringList());
+        VirtualTime::pass(50s);
+        const auto isProblem = [](const QJsonObject &event) { return event[u"type"] == u"alert.problem"_s; };
+        QCOMPARE(std::ranges::any_of(shop.site.pager.events(), isProblem), seconds > 30);
     }
 
     void argumentsStayText()

@@ -129,7 +129,7 @@ private Q_SLOTS:
                 texts << eventText(u"alert.problem"_s, event[u"data"].toObject());
         }
         QVERIFY2(texts.size() >= 2 && texts.last().startsWith(u"Silenced until "), qPrintable(texts.join(u'|')));
-        QVERIFY2(texts.first().contains(u"recover -i a:3306"), qPrintable(texts.first()));
+        QVERIFY2(texts.first().contains(u"baton failover shop"), qPrintable(texts.first()));
     }
 
     void aReplicaThatWasPromotedByHandIsPaged_data()

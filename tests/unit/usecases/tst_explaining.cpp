@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/assessment/assess.h"
+#include "model/assessment/assess.h"
 #include "server/usecases/explain/analysing.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/api/twins.h"
@@ -30,6 +30,10 @@ class TstExplaining : public QObject
     {
         return assess(told, StandingHistory()).problems;
     }
+    static QString summaryOf(const Explanation &told, const OpenItems &items = {})
+    {
+        return summaryText(told, assess(told, items));
+    }
     static QStringList closedGates(const QList<GateState> &gates)
     {
         QStringList closed;
@@ -44,6 +48,7 @@ private Q_SLOTS:
     void init()
     {
         m_policy = {};
+        m_policy.recoverMasterFilters = {QStringLiteral("*")};
         m_fleet = FleetTwin();
         m_fleet.put({makeServer(m_clock, 3301), makeServer(m_clock, 3302, 3301)}, QStringLiteral("main"));
     }
@@ -51,15 +56,16 @@ private Q_SLOTS:
     void explainsByWhatMatters()
     {
         m_fleet.views = {findingOf(3302, false, Gate::NotActionable), findingOf(3301, true, Gate::Downtimed)};
+        m_fleet.views.last().finding.code = AnalysisCode::DeadMaster;
         const auto explanation = m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy);
         QVERIFY(explanation.ok());
-        QVERIFY2(explanation->summary.startsWith(QStringLiteral("db1:3301: It is ill. No recovery is made")),
-                 qPrintable(explanation->summary));
-        QVERIFY(explanation->summary.endsWith(QStringLiteral("Because.")));
+        QVERIFY2(summaryOf(*explanation).startsWith(u"db1:3301: It is ill. Baton does not act: Because."),
+                 qPrintable(summaryOf(*explanation)));
         QCOMPARE(explanation->server->key().port, 3301);
         m_fleet.views = {findingOf(3301, true, Gate::Open)};
-        QVERIFY(m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy)
-                    ->summary.contains(QStringLiteral("may begin")));
+        m_fleet.views.last().finding.code = AnalysisCode::DeadMaster;
+        QCOMPARE(summaryOf(*m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy)),
+                 u"db1:3301: It is ill.");
     }
 
     /// Also without a finding: a server without replicas has none.
@@ -70,13 +76,13 @@ private Q_SLOTS:
         m_fleet.put({dead}, QStringLiteral("main"));
         const auto said = [this] {
             return QStringList{
-                m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy)->summary,
-                m_analysing.explain(InstanceKey{QStringLiteral("db1"), 3301}, leader(), m_policy)->summary};
+                summaryOf(*m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy)),
+                summaryOf(*m_analysing.explain(InstanceKey{QStringLiteral("db1"), 3301}, leader(), m_policy))};
         };
         QCOMPARE(said(), QStringList(2, QStringLiteral("db1:3301 does not respond.")));
-        dead->observation.errorText = QStringLiteral("connection refused");
+        dead->observation.contact = Contact::Alive;
         m_fleet.put({dead}, QStringLiteral("main"));
-        QCOMPARE(said(), QStringList(2, QStringLiteral("db1:3301 does not respond: connection refused")));
+        QCOMPARE(said(), QStringList(2, QStringLiteral("db1:3301 is running, but Baton cannot read its state.")));
     }
 
     void nothingIsWrongOnlyIfCommitsFlowAndThePolicyHolds()
@@ -84,26 +90,24 @@ private Q_SLOTS:
         const auto told = [this] { return *m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy); };
         Readiness &readiness = m_fleet.ready.emplaceBack();
         readiness.clusterName = QStringLiteral("db1:3301");
-        QVERIFY(told().summary.startsWith(u"Nothing is wrong"));
+        QVERIFY(summaryOf(told()).startsWith(u"Nothing is wrong"));
         StandingHistory history;
         history.unacknowledged = {{{QStringLiteral("db9"), 3309}, {}, {}, 32}};
-        QCOMPARE(summaryWithRecord(told(), history),
-                 u"The failover from db9:3309 has lost 32 transactions, and nobody has acknowledged it.");
+        QCOMPARE(summaryOf(told(), history),
+                 u"The failover from db9:3309 has lost at least 32 transactions, and nobody has acknowledged it.");
         readiness.protection = {DurabilityPolicy::Lossless, DurabilityPolicy::Lossless, ProtectionState::Alone};
-        QVERIFY(told().summary.startsWith(u"The cluster is alone (lossless)"));
+        QVERIFY(summaryOf(told()).startsWith(u"The cluster is alone (lossless)"));
         QVERIFY(explanationText(told(), {}, m_clock.now()).contains(u"\nDurability\n  The cluster is alone"));
         readiness.protection = {.commitsWait = true};
-        QVERIFY(told().summary.startsWith(u"Commits on the master wait"));
-        m_fleet = FleetTwin();
-        m_fleet.put({makeServer(m_clock, 3301)}, QStringLiteral("main"));
-        QCOMPARE(told().summary, QStringLiteral("db1:3301 has no replica that could take over."));
+        QVERIFY(summaryOf(told()).startsWith(u"Commits on the master wait"));
     }
 
     void anOldMasterWithWaitingCommitsIsToBeKilledAsAWhole()
     {
         const std::shared_ptr<Server> old = makeServer(m_clock, 3309);
         Explanation told = *m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy);
-        told.oldMasters = {{old, {}}};
+        told.oldMasters = {{old}};
+        told.wouldAccept = Explanation().wouldAccept; // the planner does not know that server
         QCOMPARE(problemsIn(told).first().commands.value(0).name, u"set-read-only");
         old->instance.commits.waiting = 12;
         const ClusterProblem problem = problemsIn(told).first();
@@ -157,13 +161,13 @@ private Q_SLOTS:
         };
         const auto text = [](const char *word) { return QString::fromLatin1(word); };
         using State = ThreadState;
-        row("it replicates", State::Running, State::Running, "", "", {text("Nothing is wrong with db2:3302.")});
+        row("it replicates", State::Running, State::Running, "", "", {text("Nothing is wrong")});
         row("an applier's error", State::Running, State::Stopped, "", "Duplicate entry",
-            {text("has stopped applying what db1:3301 writes: Duplicate entry"), text("skip-query -i db2:3302"),
-             text("rebuild -i db2:3302")});
+            {text("has stopped applying what db1:3301 writes: Duplicate entry"), text("start-replica -i db2:3302"),
+             text("baton rebuild db2:3302")});
         row("stopped by somebody", State::Stopped, State::Stopped, "", "", {text("start-replica -i db2:3302")});
         row("the logs are gone", State::Stopped, State::Running, "Got fatal error 1236 from master", "",
-            {text("rebuild -i db2:3302 clones")});
+            {text("baton rebuild db2:3302")});
         row("it is kept out", State::Other, State::Running, "Access denied for user 'repl'", "",
             {text("receives nothing from db1:3301: Access denied"), text("tries again")});
     }
@@ -181,11 +185,12 @@ private Q_SLOTS:
         replica->instance.replication.lastSqlError = applierError;
         m_fleet.put({makeServer(m_clock, 3301), replica}, QStringLiteral("main"));
         const InstanceKey key{QStringLiteral("db2"), 3302};
-        const QString told = m_analysing.explain(key, leader(), m_policy)->summary;
-        for (const QString &words : std::as_const(says))
-            QVERIFY2(told.contains(words), qPrintable(told));
-        const QString ofAll = m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy)->summary;
-        QVERIFY2(ofAll == told || told.startsWith(QStringLiteral("Nothing")), qPrintable(ofAll));
+        for (const Explanation &told : {*m_analysing.explain(key, leader(), m_policy),
+                                        *m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy)}) {
+            const QString text = explanationText(told, {}, m_clock.now());
+            for (const QString &words : std::as_const(says))
+                QVERIFY2(text.contains(words), qPrintable(text));
+        }
     }
 
     /// A cluster has the gates of the server that matters; what only another server's finding closed is not among them.
@@ -245,6 +250,7 @@ private Q_SLOTS:
             return !closedGates(told->gates).contains(toString(Gate::FilteredOut));
         };
         put([](Server &) {});
+        m_policy.recoverMasterFilters.clear();
         m_policy.recoverIntermediateMasterFilters = {QStringLiteral("*")};
         QVERIFY(!isNamed(3301) && isNamed(3302));
         m_policy.recoverIntermediateMasterFilters.clear();
@@ -328,7 +334,7 @@ private Q_SLOTS:
                           QStringLiteral("by: ops")}};
         const QStringList lines = explanationText(told, history, m_clock.now()).split(u'\n');
         QCOMPARE(lines.first(), QStringLiteral("cluster db1:3301 (main), 2 servers"));
-        QCOMPARE(lines.at(1), told.summary);
+        QCOMPARE(lines.at(1), summaryOf(told, history));
         for (
             const char *line :
             {"    evidence from db2:3302: master-dead, 120 ms ago: Connecting, error 2003",

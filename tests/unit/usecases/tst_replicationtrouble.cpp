@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/explain/replicationtrouble.h"
+#include "model/assessment/assess.h"
+#include "model/assessment/replicationtrouble.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/testmain.h"
 
@@ -42,7 +43,7 @@ private Q_SLOTS:
             u"start-replica -i r1:3306"_s);
         row("the master has purged what it needs",
             receiver(ThreadState::Stopped, 13114, u"Got fatal error 1236 from source"_s), u"stopped receiving"_s,
-            u"rebuild -i r1:3306"_s);
+            u"baton rebuild r1:3306"_s);
         row(
             "its SQL thread is stopped", [](Replication &link) { link.sqlThread = ThreadState::Stopped; },
             u"applies nothing of what m:3306 writes"_s, u"start-replica -i r1:3306"_s);
@@ -53,7 +54,7 @@ private Q_SLOTS:
                 link.lastSqlErrno = 1062;
                 link.lastSqlError = u"Duplicate entry"_s;
             },
-            u"Duplicate entry (error 1062)"_s, u"skip-query -i r1:3306"_s);
+            u"Duplicate entry (error 1062)"_s, u"baton rebuild r1:3306"_s);
         row(
             "it is detached", [](Replication &link) { link.master.host = u"//m"_s; }, u"is detached"_s,
             u"reattach-replica -i r1:3306"_s);
@@ -67,9 +68,11 @@ private Q_SLOTS:
         fleet.master(u"m"_s);
         Server replica = fleet.replica(u"r1"_s).server();
         change(replica.instance.replication);
+        const Explanation told{false, std::make_shared<Server>(replica), std::make_shared<Cluster>(), {}, {}};
+        const QString advice = nextStepLines(nextStepsJson(assess(told, OpenItems())).at(0)).join(u' ');
         const QString said = replicationTrouble(replica);
         QCOMPARE(said.isEmpty(), trouble.isEmpty());
-        QVERIFY2(said.contains(trouble) && said.contains(remedy), qPrintable(said));
+        QVERIFY2(advice.contains(trouble) && advice.contains(remedy), qPrintable(advice));
         replica.observation.contact = Contact::Unreachable;
         QVERIFY2(replicationTrouble(replica).isEmpty(), "what it said last may be over");
     }
@@ -81,7 +84,7 @@ private Q_SLOTS:
         fleet.master(u"m"_s);
         Server replica = fleet.replica(u"r1"_s).threads(ThreadState::Stopped, ThreadState::Stopped).server();
         const Replication stopped = replica.instance.replication;
-        QCOMPARE(replicationTrouble(replica).count(u"start-replica"), 1);
+        QCOMPARE(replicationTrouble(replica).count(u"is stopped"), 1);
         replica.instance.replication.lastSqlError = u"Duplicate entry"_s;
         const QString both = replicationTrouble(replica);
         QVERIFY2(both.contains(u"Duplicate entry") && both.contains(u"receives nothing from m:3306"), qPrintable(both));

@@ -4,7 +4,7 @@
 // The parts of assess().
 #pragma once
 
-#include "server/usecases/assessment/assess.h"
+#include "model/assessment/assess.h"
 
 namespace baton::rules {
 
@@ -17,7 +17,7 @@ struct Found {
 };
 
 void addFindings(const Explanation &told, Found &found);
-void addBlockers(const Explanation &told, const StandingHistory &history, Found &found);
+void addBlockers(const Explanation &told, const OpenItems &history, Found &found);
 /// The servers in the cluster's tree.
 void addMembers(const Explanation &told, Found &found);
 /// Old masters, lost replicas, and servers that wait for a repair.
@@ -25,11 +25,17 @@ void addStrays(const Explanation &told, Found &found);
 /// For a server that is a tree of its own, and should be none. Nothing else about it matters then.
 std::optional<ClusterProblem> loneServerProblem(const Explanation &told);
 
+/// After a failover that leaves the promotion to hooks, if those have not done it.
+std::optional<ClusterProblem> unfinishedPromotion(const Explanation &told);
+/// Puts a running plan in the place of the problems that it causes or is about to end.
+void addPlan(const Explanation &told, const PlanInProgress &running, Assessment &assessment);
+
+bool isDetachedByHand(const Server &server);
 /// The alias, or else the name.
 QString titleOf(const Cluster &cluster);
 Wording startAction(const Server &server);
 /// For the remedy of a blocker, which names its commands without the program.
-Wording remedyAction(QString remedy);
+Wording remedyAction(QString remedy, const Phrases &said = {});
 AdvisedCommand acknowledgeCommand(const Cluster &cluster);
 
 } // namespace baton::rules

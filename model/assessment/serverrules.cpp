@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The problems of single servers: replicas, group members, old masters and lost replicas.
+#include "model/assessment/problemrules.h"
+#include "model/assessment/replicationtrouble.h"
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/skippedtransactions.h"
-#include "server/usecases/assessment/problemrules.h"
-#include "server/usecases/explain/replicationtrouble.h"
 
 #include <algorithm>
 
@@ -39,7 +39,7 @@ ClusterProblem withRebuild(ClusterProblem problem, QStringView price = u"deletes
 ClusterProblem unfinishedRebuildProblem(const Server &server)
 {
     return withRebuild(
-        warningAbout(server, u"unfinished-rebuild", {skippedText(server)}, {u"await-rebuild", {untagLine(server)}}),
+        warningAbout(server, u"unfinished-rebuild", {skippedText(server)}, {u"check-rebuild", {untagLine(server)}}),
         u"deletes-data-again");
 }
 
@@ -58,23 +58,29 @@ std::optional<ClusterProblem> replicationProblem(const Cluster &cluster, const S
     const ServerPtr source = cluster.find(link.master);
     const bool isMaster = &replica == cluster.master().get();
     if (!replica.observation.valid() && !isMaster)
-        return warningAbout(replica, u"replica-down", {}, actionForDownReplica(cluster, replica, source));
+        return warningAbout(
+            replica, replica.observation.contact == Contact::Alive ? QStringView(u"cannot-probe") : u"replica-down", {},
+            actionForDownReplica(cluster, replica, source));
     if (!replica.observation.valid() || threadRepairOf(replica) || (source && !source->observation.valid()))
         return std::nullopt;
-    QString trouble = replicationTrouble(replica);
+    const QString trouble = replicationTrouble(replica);
     if (trouble.isEmpty())
         return replica.instance.isReplicating() ? std::nullopt : std::optional(warningAbout(replica, u"connecting"));
-    ClusterProblem problem =
-        warningAbout(replica, u"not-replicating",
-                     {trouble.remove(u" start-replica -i %1 starts it."_s.arg(replica.key().toString()))});
-    if (link.sqlThread == ThreadState::Stopped && !link.lastSqlError.isEmpty())
-        problem.what.code = u"sql-error";
+    ClusterProblem problem = warningAbout(replica, u"not-replicating", {trouble});
+    if (link.ioThread == ThreadState::Stopped && lacksLogs(link)) {
+        problem.action = {u"find-binlogs"};
+        return withRebuild(problem);
+    }
     if (!link.master.isDetached()
         && (link.ioThread == ThreadState::Stopped || link.sqlThread == ThreadState::Stopped)) {
         problem.action = {u"check-stop"};
         problem.commands = {{u"start-replica"_s, replica.key()}};
     }
-    return problem;
+    if (link.sqlThread != ThreadState::Stopped || link.lastSqlError.isEmpty())
+        return problem;
+    problem.what.code = u"sql-error";
+    problem.action = {u"fix-sql-error", {replica.key().toString()}};
+    return withRebuild(problem);
 }
 
 void addReplica(const Explanation &told, const Server &replica, Found &found)
@@ -101,9 +107,12 @@ Wording obstacleAt(const Explanation &told, const Server &server)
 
 ClusterProblem refusedRejoinProblem(const Explanation::Stray &stray, QStringView code)
 {
-    if (stray.whyNoRejoin.contains(u"rebuild"))
-        return withRebuild(warningAbout(*stray.server, code, {stray.whyNoRejoin}, {u"fix-or-copy-rows"}));
-    return warningAbout(*stray.server, code, {stray.whyNoRejoin}, {u"fix-first"});
+    const Error &refusal = stray.mayRejoin.error();
+    if (refusal.reason.code != u"needs-rebuild")
+        return warningAbout(*stray.server, code, {refusal.message}, {u"fix-first"});
+    const QString why =
+        refusal.reason.args.isEmpty() ? refusal.message : toClause({u"needs-rebuild", refusal.reason.args});
+    return withRebuild(warningAbout(*stray.server, code, {why}, {u"fix-or-copy-rows"}));
 }
 
 ClusterProblem oldMasterProblem(const Explanation &told, const Explanation::Stray &old)
@@ -119,7 +128,7 @@ ClusterProblem oldMasterProblem(const Explanation &told, const Explanation::Stra
     if (!server.instance.readOnly)
         return {
             ClusterState::Failed, {u"old-master-writable", {key.toString()}}, {key}, {}, {{u"set-read-only"_s, key}}};
-    if (!old.whyNoRejoin.isEmpty())
+    if (!old.mayRejoin.ok())
         return refusedRejoinProblem(old, u"old-master-cannot-rejoin");
     ClusterProblem problem = warningAbout(server, u"old-master-detached", {}, obstacleAt(told, server));
     problem.commands = {{u"rejoin"_s, key}};
@@ -131,9 +140,16 @@ ClusterProblem lostReplicaProblem(const Explanation &told, const Explanation::St
     const Server &server = *lost.server;
     if (isPartlyRebuilt(server))
         return unfinishedRebuildProblem(server);
+    if (isDetachedByHand(server)) {
+        ClusterProblem problem = warningAbout(
+            server, u"detached-replica", {}, server.observation.valid() ? Wording{u"check-stop"} : startAction(server));
+        if (server.observation.valid())
+            problem.commands = {{u"reattach-replica-master-host"_s, server.key()}};
+        return problem;
+    }
     if (!server.observation.valid())
         return warningAbout(server, u"lost-replica-down", {}, startAction(server));
-    if (!lost.whyNoRejoin.isEmpty())
+    if (!lost.mayRejoin.ok())
         return refusedRejoinProblem(lost, u"lost-replica-cannot-rejoin");
     ClusterProblem problem = warningAbout(server, u"lost-replica", {}, obstacleAt(told, server));
     problem.commands = {{u"rejoin"_s, server.key(), {}, {{u"to"_s, told.cluster->master()->key().toString()}}}};
@@ -141,6 +157,12 @@ ClusterProblem lostReplicaProblem(const Explanation &told, const Explanation::St
 }
 
 } // namespace
+
+bool isDetachedByHand(const Server &server)
+{
+    return server.instance.replication.master.isDetached() && !isLostInRecovery(server.marks)
+        && !server.marks.record->repair;
+}
 
 void addMembers(const Explanation &told, Found &found)
 {
@@ -170,6 +192,11 @@ void addStrays(const Explanation &told, Found &found)
     for (const Explanation::Stray &one : told.lostReplicas) {
         if (one.server->marks.record->repair && one.server->observation.valid() && !isLostInRecovery(one.server->marks))
             continue; // its repair brings it back
+        const InstanceKey &source = one.server->instance.replication.master;
+        const auto isSource = [&source](const Explanation::Stray &other) { return other.server->key() == source; };
+        if (std::ranges::any_of(told.lostReplicas, isSource)
+            || (isDetachedByHand(*one.server) && told.silenced.contains(one.server->key())))
+            continue;
         found.missingReplicas << lostReplicaProblem(told, one);
         lost << one.server->key();
     }
@@ -189,6 +216,8 @@ std::optional<ClusterProblem> loneServerProblem(const Explanation &told)
         return std::nullopt;
     if (isPartlyRebuilt(server))
         return unfinishedRebuildProblem(server);
+    if (isDetachedByHand(server) && told.cluster->formerNames.isEmpty() && told.cluster->alias == told.cluster->name)
+        return lostReplicaProblem(told, {told.server});
     if (!server.observation.valid() || server.instance.isReplica() || !told.oldMasters.isEmpty())
         return std::nullopt;
     ClusterProblem problem =

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/explain/strayservers.h"
+#include "model/assessment/strayservers.h"
 
 #include "model/durability/serverrecord.h"
 #include "model/publishing/notices.h"
@@ -16,15 +16,30 @@ static bool isLeftOver(const Cluster &tree)
     return root && (isLostInRecovery(root->marks) || (!hasAlias && !tree.successorCluster.isEmpty()));
 }
 
+/// The source from which the tree was detached, unless it has become a cluster of its own.
+static InstanceKey formerSourceOf(const Cluster &tree)
+{
+    const ServerPtr root = tree.master();
+    const bool isDetached = root && root->instance.readOnly && root->instance.replication.master.isDetached();
+    return isDetached && (tree.alias.isEmpty() || tree.alias == tree.name)
+        ? root->instance.replication.master.reattached()
+        : InstanceKey();
+}
+
 QHash<QString, QList<ServerPtr>> strayServers(const FleetSnapshot &fleet)
 {
-    const QHash<InstanceKey, ClusterPtr> homes = ServerNotices::homesOf(fleet);
+    QHash<InstanceKey, ClusterPtr> homes; // made only if it is needed, because it has every server
     QHash<QString, QList<ServerPtr>> strays;
     for (const ClusterPtr &tree : fleet.clusters) {
         const bool isStray = isLeftOver(*tree);
+        const InstanceKey source = formerSourceOf(*tree);
         for (const ServerPtr &server : tree->servers) {
             const std::optional<PendingRepair> &pending = server->marks.record->repair;
-            ClusterPtr home = isStray ? homes.value(server->key(), tree) : tree;
+            if (!isStray && !pending && !source.isValid())
+                continue;
+            if (homes.isEmpty())
+                homes = ServerNotices::homesOf(fleet);
+            ClusterPtr home = homes.value(isStray ? server->key() : source, tree);
             if (home == tree && pending)
                 home = homes.value(pending->master, tree);
             if (home != tree)

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The problems that come from the analysis, and the failures of a master that it has no finding for.
+#include "model/assessment/problemrules.h"
 #include "model/planning/singlemaster.h"
-#include "server/usecases/assessment/problemrules.h"
 
 #include <algorithm>
 
@@ -59,6 +59,11 @@ void addStructure(const Explanation &told, const Finding &finding, Found &found)
     }
 }
 
+ClusterProblem readOnlyMasterProblem(const InstanceKey &key)
+{
+    return {ClusterState::Failed, {u"master-read-only", {key.toString()}}, {key}, {u"check-no-other-master"}};
+}
+
 ClusterProblem noWriterProblem(const Cluster &cluster, const Finding &finding)
 {
     const InstanceKey &key = finding.key();
@@ -80,9 +85,14 @@ ClusterProblem findingProblem(const FindingView &view)
     if (finding.code == AnalysisCode::NoWriteableMasterStructureWarning && !finding.facts.nobodyWrites)
         problem.what = {u"master-read-only", {key.toString()}};
     if (view.gate.gate == Gate::NotActionable)
-        problem.action = remedyAction(view.gate.remedy);
+        problem.action = remedyAction(view.gate.remedy, view.gate.remedySaid);
     if (finding.code == AnalysisCode::DeadMasterWithoutReplicas && problem.action.code.isEmpty())
         problem.action = {u"start-server", {key.toString()}};
+    if (finding.code == AnalysisCode::WriteableReplica && finding.facts.writtenSince.isEmpty()
+        && finding.facts.countReplicas == 0) {
+        problem.action = {u"check-not-promoted"};
+        problem.commands = {{u"set-read-only"_s, key}};
+    }
     if (finding.code == AnalysisCode::TwoWriteableMasters && other.isValid()) {
         problem.what.code = u"split-brain";
         problem.servers << other;
@@ -110,12 +120,17 @@ void addUnreportedFailure(const Explanation &told, const Server &master, Found &
     };
     if (std::ranges::any_of(found.independent, isReported))
         return;
-    if (!master.observation.valid()) {
+    if (master.observation.contact == Contact::Never && master.observation.errorText.isEmpty()) {
+        found.independent.prepend({ClusterState::NotReady, {u"not-probed", {key.toString()}}, {key}, {u"wait"}});
+    } else if (!master.observation.valid()) {
         found.independent.prepend(
-            {ClusterState::Failed, {u"server-down", {key.toString()}}, {key}, startAction(master)});
+            {ClusterState::Failed,
+             {master.observation.contact == Contact::Alive ? QStringView(u"cannot-probe") : u"server-down",
+              {key.toString()}},
+             {key},
+             startAction(master)});
     } else if (told.readiness && told.readiness->nobodyWrites && master.instance.readOnly) {
-        found.independent.prepend(
-            {ClusterState::Failed, {u"master-read-only", {key.toString()}}, {key}, {u"check-no-other-master"}});
+        found.independent.prepend(readOnlyMasterProblem(key));
     } else if (told.protection && told.protection->commitsWait) {
         const bool isStrict =
             told.protection->policy == DurabilityPolicy::Strict && told.protection->reason != u"restored";
@@ -137,6 +152,8 @@ void addFindings(const Explanation &told, Found &found)
             addStructure(told, finding, found);
         else if (saysThatNoReplicaWorks(finding.code) && !finding.facts.isReadOnly)
             found.withoutReplicas << findingProblem(view);
+        else if (saysThatNoReplicaWorks(finding.code) && finding.facts.nobodyWrites)
+            found.independent << readOnlyMasterProblem(finding.key()); // the replicas have problems of their own
         else if (finding.code != AnalysisCode::FirstTierReplicaFailingToConnectToMaster
                  || told.server->observation.valid())
             found.independent << findingProblem(view);

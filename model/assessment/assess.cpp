@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/api/changecommands.h"
+#include "model/assessment/problemrules.h"
 #include "model/gtid/transactions.h"
-#include "server/usecases/assessment/problemrules.h"
 
 #include <QRegularExpression>
 #include <algorithm>
@@ -22,11 +23,11 @@ Wording rules::startAction(const Server &server)
         : Wording{u"fix-error", {server.observation.errorText}};
 }
 
-Wording rules::remedyAction(QString remedy)
+Wording rules::remedyAction(QString remedy, const Phrases &said)
 {
     static const QRegularExpression command(uR"((?<![\w-])([a-z-]+ -(i|alias) [\w.:-]*\w( -d [\w.:-]*\w)?))"_s);
     return remedy.isEmpty() ? Wording()
-                            : Wording{u"remedy", {remedy.replace(command, uR"(`orchestrator-client -c \1`)"_s)}};
+                            : Wording{u"remedy", {remedy.replace(command, uR"(`orchestrator-client -c \1`)"_s)}, said};
 }
 
 AdvisedCommand rules::acknowledgeCommand(const Cluster &cluster)
@@ -51,6 +52,13 @@ static QList<ClusterProblem> withCausesLinked(const Cluster &cluster, rules::Fou
                 cause.severity = std::min(cause.severity, effect.severity);
         }
     }
+    // A finding that blocks failover is listed once, as the blocker.
+    found.independent.removeIf([all = found.independent + found.withoutReplicas](const ClusterProblem &one) {
+        return one.what.code == u"analysis" && !one.commands.isEmpty()
+            && std::ranges::any_of(all, [&one](const ClusterProblem &other) {
+                   return other.severity < one.severity && other.commands == one.commands;
+               });
+    });
     // At the same severity, a failure comes before a missing replica, and a missing replica before a warning.
     QList<ClusterProblem> failures, others;
     for (const ClusterProblem &problem : found.independent + found.withoutReplicas)
@@ -58,7 +66,7 @@ static QList<ClusterProblem> withCausesLinked(const Cluster &cluster, rules::Fou
     return failures + found.missingReplicas + others;
 }
 
-QList<ClusterProblem> recordedProblems(const Cluster &cluster, const StandingHistory &history)
+static QList<ClusterProblem> recordedProblems(const Cluster &cluster, const OpenItems &history)
 {
     QList<ClusterProblem> problems;
     for (const UnacknowledgedRecovery &recovery : history.unacknowledged) {
@@ -82,13 +90,15 @@ QList<ClusterProblem> recordedProblems(const Cluster &cluster, const StandingHis
     return problems;
 }
 
-static QList<ClusterProblem> unsortedProblems(const Explanation &told, const Result<StandingHistory> &history)
+static QList<ClusterProblem> unsortedProblems(const Explanation &told, const Result<OpenItems> &history)
 {
     if (!told.server)
         return {{ClusterState::Failed, {u"no-master"}}};
+    const OpenItems known = history.valueOr({});
+    if (const std::optional<ClusterProblem> unfinished = rules::unfinishedPromotion(told))
+        return QList{*unfinished} + recordedProblems(*told.cluster, known);
     if (const std::optional<ClusterProblem> lone = rules::loneServerProblem(told))
         return {*lone};
-    const StandingHistory known = history.valueOr({});
     rules::Found found;
     rules::addFindings(told, found);
     rules::addBlockers(told, known, found);
@@ -103,14 +113,51 @@ static QList<ClusterProblem> unsortedProblems(const Explanation &told, const Res
     return problems;
 }
 
-Assessment assess(const Explanation &told, const Result<StandingHistory> &history)
+/// Puts the planner's reason in the place of a command that it would refuse. Later commands may depend on the first.
+static void dropRefusedCommands(const Explanation &told, ClusterProblem &problem)
 {
-    Assessment assessment{unsortedProblems(told, history)};
+    const auto check = [&told](const AdvisedCommand &command) -> Status {
+        if (!command.server.isValid() || !changeCommand(command.name))
+            return Done{};
+        return told.wouldAccept(
+            {command.name, command.server, InstanceKey::fromString(command.options.value(u"to"_s)).valueOr({})});
+    };
+    if (const Status may = problem.commands.isEmpty() ? Done{} : check(problem.commands.first()); !may) {
+        problem.commands.clear();
+        problem.action = rules::remedyAction(may.error().message);
+    }
+    if (const Status may = problem.riskyCommand ? check(*problem.riskyCommand) : Done{}; !may) {
+        problem.price = {u"not-possible-yet", {shellLine(*problem.riskyCommand), may.error().message}};
+        problem.riskyCommand.reset();
+    }
+}
+
+Assessment assess(const Explanation &told, const Result<OpenItems> &history)
+{
+    Assessment assessment{unsortedProblems(told, history), told.cluster->name, told.cluster->alias};
+    for (const Explanation::Stray &old : told.oldMasters)
+        assessment.detached.append({old.server->key(), u"old-master"});
+    for (const Explanation::Stray &one : told.lostReplicas)
+        assessment.detached.append(
+            {one.server->key(),
+             rules::isDetachedByHand(*one.server) ? QStringView(u"detached-replica") : u"lost-replica"});
+    for (const PlanInProgress &running : history ? history->plans : QList<PlanInProgress>())
+        rules::addPlan(told, running, assessment);
+    for (ClusterProblem &problem : assessment.problems)
+        dropRefusedCommands(told, problem);
     std::ranges::stable_sort(assessment.problems, {}, &ClusterProblem::severity);
     // To a node without a quorum, a cut link looks like the loss of the other nodes.
     if (told.lacksQuorum && !assessment.problems.isEmpty() && told.server && !told.server->instance.belongsToGroup())
         assessment.problems.prepend({assessment.state(), {u"no-quorum"}, {}, {u"check-other-nodes"}});
     return assessment;
+}
+
+QList<Assessment> assessAll(const QList<Explanation> &all, const Result<QList<OpenItems>> &items)
+{
+    QList<Assessment> assessments;
+    for (qsizetype i = 0; i < all.size(); ++i)
+        assessments << (items ? assess(all.at(i), items->value(i)) : assess(all.at(i), items.error()));
+    return assessments;
 }
 
 } // namespace baton

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/explain/explainedrepairs.h"
+#include "model/assessment/explainedrepairs.h"
 
 #include "model/durability/serverrecord.h"
 #include "model/planning/failover/restartingreplicas.h"

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // The problems that stop a recovery, now or at the master's next failure, or that make it lose writes.
+#include "model/assessment/problemrules.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/singlemaster.h"
 #include "model/readiness/clusterstatement.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/skippedtransactions.h"
-#include "server/usecases/assessment/problemrules.h"
 
-#include <QRegularExpression>
 #include <algorithm>
 
 namespace baton::rules {
@@ -23,21 +23,27 @@ struct Blocked {
     ServerPtr server;
     bool isNeededNow;
     std::optional<BlockingRecovery> blocking;
+    bool isActionable = false; ///< the analysis has found a failure that a recovery is for
 };
 
-void adviseOnRefusal(const Blocked &recovery, ClusterProblem &problem)
+void adviseOnRefusal(const Blocked &recovery, const ReasonCode &reason, ClusterProblem &problem)
 {
-    static const QRegularExpression offer(
-        uR"([;,.] (To accept|or accept|or promote it) ([^:]*:|the loss, stop \S+ and run) recover -i \S+)"_s);
-    QString &why = problem.what.args.first();
-    const bool mayAccept = why.contains(offer);
-    why.remove(offer);
+    static const QStringList kOfLoss{u"unproven"_s,          u"would-lose"_s, u"above-loss-limit"_s, u"holders-down"_s,
+                                     u"holders-restarted"_s, u"lost-gtids"_s, u"strands-replicas"_s};
+    const bool mayAccept = kOfLoss.contains(reason.code);
+    if (mayAccept || reason.code == u"writable-replica")
+        problem.what.args.first() = toClause({reason.code, reason.args});
+    if (reason.code == u"writable-replica") {
+        problem.action = {u"check-not-promoted"};
+        problem.commands = {{u"set-read-only"_s, InstanceKey::fromString(reason.args.value(0)).valueOr({})}};
+        return;
+    }
     if (recovery.server->observation.valid()) {
-        why = why.section(u". Bring "_s, 0, 0);
         problem.action = recovery.isNeededNow ? Wording{u"fix-first"} : Wording{u"fix-in-time"};
         return;
     }
-    problem.action = startAction(*recovery.server);
+    const bool hasRemedy = reason.code == u"unproven" && reason.args.size() > 2;
+    problem.action = hasRemedy ? remedyAction(reason.args.last()) : startAction(*recovery.server);
     if (mayAccept) {
         problem.riskyCommand = AdvisedCommand{u"failover"_s, {}, titleOf(recovery.cluster), {{u"accept-loss"_s, {}}}};
         problem.price = {u"may-lose-rows", {recovery.server->key().toString()}};
@@ -61,7 +67,8 @@ QList<AdvisedCommand> commandsToLift(const Blocked &recovery, Gate gate, bool is
     case Gate::GloballyDisabled: return {{u"enable-global-recoveries"_s}};
     case Gate::Paused: return {{u"resume"_s, {}, cluster}};
     case Gate::Braked: return {{u"release-failover-brake"_s, {}, cluster}};
-    case Gate::FilteredOut: return isDeadMaster ? QList{AdvisedCommand{u"failover"_s, {}, cluster}} : commands;
+    case Gate::FilteredOut:
+        return isDeadMaster && recovery.isActionable ? QList{AdvisedCommand{u"failover"_s, {}, cluster}} : commands;
     case Gate::AntiFlapping: return recovery.blocking ? QList{acknowledgeCommand(recovery.cluster)} : commands;
     default: return commands;
     }
@@ -70,8 +77,9 @@ QList<AdvisedCommand> commandsToLift(const Blocked &recovery, Gate gate, bool is
 ClusterProblem blockerProblem(const Blocked &recovery, const GateState &gate)
 {
     const bool isDeadMaster = recovery.server == recovery.cluster.master() && !recovery.server->observation.valid();
-    ClusterProblem problem{
-        ClusterState::NotReady, {u"failover-blocked", {gate.why, toString(gate.gate)}}, {recovery.server->key()}};
+    ClusterProblem problem{ClusterState::NotReady,
+                           {u"failover-blocked", {gate.why, toString(gate.gate)}, gate.whySaid},
+                           {recovery.server->key()}};
     if (recovery.isNeededNow) {
         problem.severity = ClusterState::Failed;
         problem.what.code = u"recovery-blocked";
@@ -82,7 +90,7 @@ ClusterProblem blockerProblem(const Blocked &recovery, const GateState &gate)
     switch (gate.gate) {
     case Gate::Braked: problem.action = {u"check-network"}; break;
     case Gate::ShadowMode: problem.action = {u"leave-shadow-mode"}; break;
-    case Gate::NoCandidate: adviseOnRefusal(recovery, problem); break;
+    case Gate::NoCandidate: adviseOnRefusal(recovery, gate.reason, problem); break;
     case Gate::AntiFlapping:
         problem.action = recovery.blocking ? Wording{u"check-failovers"} : Wording{u"fix-and-wait"};
         if (recovery.blocking)
@@ -96,14 +104,37 @@ ClusterProblem blockerProblem(const Blocked &recovery, const GateState &gate)
         break;
     default:
         if (problem.commands.isEmpty())
-            problem.action =
-                gate.remedy.isEmpty() && isDeadMaster ? startAction(*recovery.server) : remedyAction(gate.remedy);
+            problem.action = gate.remedy.isEmpty() && isDeadMaster ? startAction(*recovery.server)
+                                                                   : remedyAction(gate.remedy, gate.remedySaid);
     }
     return problem;
 }
 
+/// To lift a blocker of a dead master is to start its failover. If that can lose rows, it is the second choice.
+ClusterProblem withPriceOfFailover(ClusterProblem problem, const Server &master, const Result<Plan> &failover)
+{
+    if (problem.commands.isEmpty())
+        return problem;
+    AdvisedCommand command = problem.commands.first();
+    const bool isOrder = command.name == u"failover";
+    if (!(failover ? failover->knownLoss > 0 || !failover->unknownLoss.value_or(QString()).isEmpty() : isOrder))
+        return problem;
+    problem.price = {u"failover-may-lose"};
+    if (isOrder) {
+        command.options.insert(u"accept-loss"_s, {});
+        problem.price = {u"may-lose-rows", {master.key().toString()}};
+    }
+    if (failover && failover->knownLoss > 0)
+        problem.price = {u"failover-loses", {transactionsText(failover->knownLoss)}};
+    problem.commands.clear();
+    problem.riskyCommand = command;
+    if (problem.action.code.isEmpty())
+        problem.action = startAction(master);
+    return problem;
+}
+
 /// For a master, and for another server that needs a recovery. Returns the kinds of the master's blockers.
-QList<Gate> addClosedGates(const Explanation &told, const StandingHistory &history, Found &found)
+QList<Gate> addClosedGates(const Explanation &told, const OpenItems &history, Found &found)
 {
     const bool isMaster = told.server == told.cluster->master();
     const bool needsRecovery = std::ranges::any_of(told.findings, [&](const FindingView &view) {
@@ -114,7 +145,7 @@ QList<Gate> addClosedGates(const Explanation &told, const StandingHistory &histo
     if (!needsRecovery && (!isMaster || told.server->instance.belongsToGroup()))
         return {};
     const Blocked recovery{*told.cluster, told.server, needsRecovery || !told.server->observation.valid(),
-                           history.blocking};
+                           history.blocking, needsRecovery};
     QList<GateState> closed = gatesWithRecord(told, history);
     closed.removeIf([](const GateState &gate) { return gate.open || gate.gate == Gate::NotActionable; });
     found.namesBackend = std::ranges::count(closed, Gate::BackendUnavailable, &GateState::gate) > 0;
@@ -122,8 +153,10 @@ QList<Gate> addClosedGates(const Explanation &told, const StandingHistory &histo
     for (const GateState &gate : std::as_const(closed)) {
         kinds << gate.gate;
         const bool isMoot = told.isLedByOtherNode || (found.namesBackend && !told.lacksQuorum);
-        if (gate.gate != Gate::NotLeader || !isMoot)
-            found.independent << blockerProblem(recovery, gate);
+        if (gate.gate == Gate::NotLeader && isMoot)
+            continue;
+        const ClusterProblem problem = blockerProblem(recovery, gate);
+        found.independent << (told.failover ? withPriceOfFailover(problem, *told.server, *told.failover) : problem);
     }
     return isMaster ? kinds : QList<Gate>();
 }
@@ -171,8 +204,7 @@ void addForecast(const Blocked &failover, const Readiness &readiness, const QLis
         const bool lacksCandidate = origin && origin->rule == u"no-candidate";
         if (reported.contains(blocker.gate) || (lacksCandidate && readiness.protection.blocksFailover))
             continue;
-        (lacksCandidate ? found.withoutReplicas : found.independent)
-            << blockerProblem(failover, {blocker.gate, false, blocker.why, blocker.remedy});
+        (lacksCandidate ? found.withoutReplicas : found.independent) << blockerProblem(failover, closedGate(blocker));
     }
 }
 
@@ -197,7 +229,7 @@ void addRisks(const Explanation &told, Found &found)
 }
 
 /// A former replica that is writable in the place of the explanation's server, although no recovery has promoted it.
-InstanceKey promotedByHand(const Explanation &told, const StandingHistory &history)
+InstanceKey promotedByHand(const Explanation &told, const OpenItems &history)
 {
     const Marks &marks = told.server->marks;
     if ((history.blocking && history.blocking->open) || isLostInRecovery(marks) || marks.inMaintenance
@@ -210,7 +242,7 @@ InstanceKey promotedByHand(const Explanation &told, const StandingHistory &histo
 
 } // namespace
 
-void addBlockers(const Explanation &told, const StandingHistory &history, Found &found)
+void addBlockers(const Explanation &told, const OpenItems &history, Found &found)
 {
     const ServerPtr master = told.cluster->master();
     if (const InstanceKey other = master == told.server ? promotedByHand(told, history) : InstanceKey();

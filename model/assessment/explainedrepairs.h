@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/usecases/explain/explaining.h"
+#include "model/assessment/explaining.h"
 
 namespace baton {
 

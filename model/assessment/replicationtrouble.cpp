@@ -1,22 +1,15 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/explain/replicationtrouble.h"
+#include "model/assessment/replicationtrouble.h"
 
 #include "model/analysis/receivererror.h"
 #include "model/topology/stalledreplicas.h"
-#include "server/mysql/dialect.h"
 
 namespace baton {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// Replicas report this when the master no longer has the binary logs that they need. The backend keeps only the text of an error.
-bool lacksLogs(const Replication &link)
-{
-    return link.lastIoError.contains(u"fatal error 1236");
-}
 
 QString errorOf(int number, const QString &text)
 {
@@ -29,30 +22,25 @@ QString errorOf(int number, const QString &text)
 QString applierTrouble(const QString &name, const QString &master, const Replication &link)
 {
     if (link.lastSqlError.isEmpty())
-        return u"%1 applies nothing of what %2 writes: its SQL thread is stopped. start-replica -i %1 starts it."_s.arg(
-            name, master);
-    return u"%1 has stopped applying what %2 writes: %3. Fix that and run start-replica -i %1; or skip the transaction "
-           "with skip-query -i %1, or rebuild the server with rebuild -i %1."_s.arg(
-               name, master, errorOf(link.lastSqlErrno, link.lastSqlError));
+        return u"%1 applies nothing of what %2 writes: its SQL thread is stopped."_s.arg(name, master);
+    return u"%1 has stopped applying what %2 writes: %3."_s.arg(
+        name, master, errorOf(link.lastSqlErrno, link.workerError.isEmpty() ? link.lastSqlError : link.workerError));
 }
 
 QString receiverTrouble(const QString &name, const QString &master, const Replication &link)
 {
     const bool isStopped = link.ioThread == ThreadState::Stopped;
     if (link.lastIoError.isEmpty())
-        return isStopped
-            ? u"%1 receives nothing from %2: its IO thread is stopped. start-replica -i %1 starts it."_s.arg(name,
-                                                                                                             master)
-            : QString(); // it is connecting
+        return isStopped ? u"%1 receives nothing from %2: its IO thread is stopped."_s.arg(name,
+                                                                                           master)
+                         : QString(); // it is connecting
     const QString why = errorOf(link.lastIoErrno, link.lastIoError);
     if (lacksKeyOfMaster(link))
         return u"%1 receives nothing from %2: %3. start-replica -i %1 lets it log in with the master's public key."_s
             .arg(name, master, why);
     if (!isStopped)
         return u"%1 receives nothing from %2: %3. It tries again by itself."_s.arg(name, master, why);
-    return lacksLogs(link)
-        ? u"%1 has stopped receiving from %2: %3. rebuild -i %1 clones the server again."_s.arg(name, master, why)
-        : u"%1 has stopped receiving from %2: %3. Fix that and run start-replica -i %1."_s.arg(name, master, why);
+    return u"%1 has stopped receiving from %2: %3."_s.arg(name, master, why);
 }
 
 QString troubleOn(const QString &name, const Replication &link)
@@ -79,7 +67,10 @@ QString troubleOnOtherChannel(const Instance &server, const Replication &link)
                                                                                    link.master.toString());
     if (link.ioThread != ThreadState::Stopped && link.sqlThread != ThreadState::Stopped)
         return error.isEmpty() ? QString() : u"%1: %2. It tries again by itself."_s.arg(subject, error);
-    const QString start = ReplicationWords(server.version, link.channel, true).startReplication();
+    const QString start = (server.version.isMariaDb()               ? u"START SLAVE '%1'"_s
+                               : server.version.isAtLeast(8, 0, 22) ? u"START REPLICA FOR CHANNEL '%1'"_s
+                                                                    : u"START SLAVE FOR CHANNEL '%1'"_s)
+                              .arg(QString(link.channel).replace(u'\\', uR"(\\)"_s).replace(u'\'', u"''"_s));
     return error.isEmpty() ? u"%1: it is stopped. Run there: %2;"_s.arg(subject, start)
                            : u"%1: %2. Fix that, and run there: %3;"_s.arg(subject, error, start);
 }
@@ -96,6 +87,11 @@ QString replicationTrouble(const Server &server)
         troubles << troubleOnOtherChannel(instance, link);
     troubles.removeAll(QString());
     return troubles.join(u' ');
+}
+
+bool lacksLogs(const Replication &link)
+{
+    return link.lastIoError.contains(u"fatal error 1236");
 }
 
 } // namespace baton

@@ -6,7 +6,7 @@
 
 namespace baton {
 
-/// The servers that a failover or its rollback has left outside the tree of their cluster, by the name of that cluster and ordered by
+/// The servers that a failover, a rollback or detach-replica has left outside the tree of their cluster, by the name of that cluster and ordered by
 /// key. They belong to it until they rejoin, are forgotten, or lead a cluster with another alias.
 QHash<QString, QList<ServerPtr>> strayServers(const FleetSnapshot &fleet);
 

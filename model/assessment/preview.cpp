@@ -1,0 +1,171 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/assessment/preview.h"
+#include "model/assessment/afterplan.h"
+#include "model/assessment/problemrules.h"
+#include "model/durability/lastcommit.h"
+#include "model/planning/changes/rebuilding.h"
+#include "model/topology/otherwriters.h"
+#include <algorithm>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A cluster before or after a plan. Both are judged in the same way, so that each difference comes from the plan.
+struct Judged {
+    ClusterPtr cluster;
+    Assessment assessment{};
+    std::optional<Protection> protection{};
+    QList<InstanceKey> writers{};
+    bool commitsWait = false;
+
+    bool isProtected() const { return protection && protection->state == ProtectionState::Protected; }
+};
+
+Judged judgeOutcome(const Plan &plan, const Cluster &cluster, const FleetSnapshot &fleet, const Policy &policy,
+                    Mono now)
+{
+    const auto after = std::make_shared<const FleetSnapshot>(fleetAfter(plan, cluster, fleet, policy));
+    Judged judged{*after->clusters.cbegin()};
+    const ServerPtr master = judged.cluster->master();
+    judged.commitsWait = master->observation.valid() && !master->instance.readOnly
+        && master->instance.semiSync.lacksReplicas() && master->instance.semiSync.waitsWithoutReplicas;
+    Explanation told = explainCluster(judged.cluster, fleetFactsOf(after, policy, now));
+    if (told.protection)
+        told.protection->commitsWait = judged.commitsWait;
+    judged.protection = told.protection;
+    judged.assessment = assess(told, OpenItems());
+    judged.writers = otherWriters(fleet, *judged.cluster);
+    for (const ServerPtr &server : judged.cluster->servers) {
+        if (server->observation.valid() && !server->instance.readOnly && !server->instance.isBinlogServer())
+            judged.writers << server->key();
+    }
+    return judged;
+}
+
+bool addsWriter(const Judged &before, const Judged &after)
+{
+    return after.writers.size() > std::max<qsizetype>(1, before.writers.size());
+}
+
+/// The last argument tells apart the problems that share a code. The master's are the same ones after a switchover.
+bool isSameProblem(const ClusterProblem &one, const Judged &before, const ClusterProblem &other, const Judged &after)
+{
+    const InstanceKey server = one.servers.value(0), otherServer = other.servers.value(0);
+    const bool isOfMaster = server == before.cluster->master()->key() && otherServer == after.cluster->master()->key();
+    return one.what.code == other.what.code && one.severity <= other.severity && (isOfMaster || server == otherServer)
+        && (one.what.args.size() < 2 || one.what.args.last() == other.what.args.last());
+}
+
+Assessment addedProblems(const Judged &before, const Judged &after)
+{
+    Assessment added;
+    if (addsWriter(before, after))
+        added.problems.append({ClusterState::Failed, {u"two-writers", {serverNames(after.writers)}}, after.writers});
+    for (const ClusterProblem &problem : after.assessment.problems) {
+        const auto isOld = [&](const ClusterProblem &old) { return isSameProblem(old, before, problem, after); };
+        if (std::ranges::none_of(before.assessment.problems, isOld))
+            added.problems.append({.severity = problem.severity,
+                                   .what = problem.what,
+                                   .servers = problem.servers,
+                                   .consequences = problem.consequences});
+    }
+    for (const ServerPtr &server : before.cluster->servers) {
+        if (!after.cluster->find(server->key()) && server->observation.valid())
+            added.problems.append(
+                {ClusterState::Warning, {u"leaves-cluster", {server->key().toString()}}, {server->key()}});
+    }
+    return added;
+}
+
+QJsonObject afterwardsJson(const Judged &before, const Judged &after)
+{
+    QJsonArray servers;
+    for (const ServerPtr &server : after.cluster->servers) {
+        const InstanceKey &source = server->instance.replication.master;
+        const ServerPtr former = before.cluster->find(server->key());
+        servers << QJsonObject{{u"server"_s, server->key().toString()},
+                               {u"source"_s, source.isValid() ? source.toString() : QString()},
+                               {u"depth"_s, server->depth},
+                               {u"readOnly"_s, server->instance.readOnly},
+                               {u"moved"_s, !former || former->instance.replication.master != source}};
+    }
+    Wording protection;
+    if (after.protection && after.protection->isWanted() && !addsWriter(before, after))
+        protection =
+            after.isProtected() ? Wording{u"protected", {toString(after.protection->policy)}} : Wording{u"unprotected"};
+    return {{u"problems"_s, toJson(addedProblems(before, after)).value(u"problems")},
+            {u"protection"_s, wordingJson(protection)},
+            {u"servers"_s, servers}};
+}
+
+bool hasStepOf(const Plan &plan, StepKind kind)
+{
+    return std::ranges::any_of(
+        plan.stages, [kind](const Stage &stage) { return std::ranges::count(stage.steps, kind, &Step::kind) > 0; });
+}
+
+/// The gravest one; no code for a change that needs only a click.
+Wording dangerOf(const Plan &plan, const Judged &before, const Judged &after)
+{
+    using enum StepKind;
+    const QStringList server{plan.order.server.toString()};
+    const bool replacesMaster = plan.successor.isValid() && plan.kind != kDeadIntermediateKind;
+    const std::initializer_list<std::pair<bool, Wording>> dangers{
+        {plan.order.command == kRebuildCommand || hasStepOf(plan, EraseErrant) || hasStepOf(plan, PurgeLogs),
+         {u"destroys", server}},
+        {plan.knownLoss > 0, {u"loses", {transactionsText(plan.knownLoss)}}},
+        {hasStepOf(plan, SkipTransaction), {u"skips", server}},
+        {addsWriter(before, after), {u"adds-writer"}},
+        {!plan.unknownLoss.value_or(QString()).isEmpty(), {u"may-lose"}},
+        {after.commitsWait && !before.commitsWait, {u"blocks-commits"}},
+        {plan.outage || (!before.writers.isEmpty() && (after.writers.isEmpty() || replacesMaster)), {u"stops-writes"}},
+        {hasStepOf(plan, SetWriteable) || replacesMaster,
+         {u"allows-writes", replacesMaster ? QStringList{plan.successor.toString()} : server}},
+        {before.isProtected() && !after.isProtected(), {u"ends-protection"}},
+        {plan.order.command == u"reset-replica", {u"resets-replication", server}},
+    };
+    const auto *found = std::ranges::find(dangers, true, &std::pair<bool, Wording>::first);
+    return found == dangers.end() ? Wording() : found->second;
+}
+
+} // namespace
+
+QJsonObject previewJson(const Plan &plan, const FleetSnapshot &fleet, const Policy &policy, Mono now)
+{
+    const ClusterPtr cluster = clusterChangedBy(plan, fleet);
+    const Judged before = cluster ? judgeOutcome({}, *cluster, fleet, policy, now) : Judged();
+    const Judged after = cluster ? judgeOutcome(plan, *cluster, fleet, policy, now) : Judged();
+    const Wording danger = dangerOf(plan, before, after);
+    const QString title = cluster ? rules::titleOf(*cluster) : plan.clusterName;
+    QJsonObject json = toJson(plan);
+    json.insert(u"deletesUnsaved", plan.deletesUnsaved);
+    json.insert(u"danger", dangerJson(danger, danger.code == u"destroys" ? plan.order.server.toString() : title));
+    // The backend's rows lack what a durability policy is judged by.
+    json.insert(u"afterwards",
+                cluster && !isKnownOnlyFromBackend(*cluster->master()) ? afterwardsJson(before, after) : QJsonValue());
+    return json;
+}
+
+QStringList afterwardsLines(const QJsonObject &preview)
+{
+    QStringList lines;
+    for (const QJsonValue problem : preview[u"afterwards"][u"problems"].toArray()) {
+        lines << u"Afterwards: "_s + problem[u"text"].toString();
+        for (const QJsonValue consequence : problem[u"consequences"].toArray())
+            lines << u"  Effect: "_s + consequence[u"text"].toString();
+    }
+    return lines;
+}
+
+QJsonValue dangerJson(const Wording &danger, const QString &name)
+{
+    QJsonObject json = wordingJson(danger).toObject();
+    json.insert(u"name", name);
+    return danger.code.isEmpty() ? QJsonValue() : json;
+}
+
+} // namespace baton

@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/assessment/assessment.h"
+#include "model/planning/plan/plan.h"
+#include "model/topology/fleet.h"
+#include "model/topology/policy.h"
+
+namespace baton {
+
+/// The plan as JSON, with `afterwards` and `danger`, which api.md describes. A pure function.
+QJsonObject previewJson(const Plan &plan, const FleetSnapshot &fleet, const Policy &policy, Mono now);
+
+/// For a terminal: a line for each problem that the plan of that preview adds.
+QStringList afterwardsLines(const QJsonObject &preview);
+
+/// `name` is what the user types to confirm. Null without a code.
+QJsonValue dangerJson(const Wording &danger, const QString &name);
+
+} // namespace baton
