@@ -44,6 +44,7 @@ export async function request(url, method = 'GET') {
     value: (body?.Code === 'OK' ? body.Details : body) ?? [], // some empty lists are null
     size: text.length,
     message: body?.Message,
+    reason: body?.Reason,
     warning: response.headers.get('Warning')?.split('"')[1],
   };
 }

@@ -18,15 +18,10 @@ const newRequestId = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 /** @param {Action} action @param {Destination} destination @returns {Action} */
 export const moveTo = (action, { operation: [kind, ...target] }) => ({ kind, target, subject: action.subject, cluster: action.cluster });
 
-/**
- * Whether the change stops writes, adds a writer or skips a transaction. The plan decides, because an undo can be a switchover too.
- * @param {Action} action @param {Plan | Job} preview
- */
-function isGrave({ kind, isCoMaster }, preview) {
-  if ('tasks' in preview) return preview.tasks.some(task => task.newMaster);
-  return operationOf(kind).isDangerous || preview.outageMicroseconds !== undefined || (kind === 'set-read-only' && isCoMaster)
-    || preview.warnings.some(warning => /^commits .*will wait| will commit alone /.test(warning))
-    || preview.stages.some(stage => stage.steps.some(step => ['set-writeable', 'skip-transaction'].includes(step.kind)));
+/** @param {Action} action @param {string} query */
+function requestOf(action, query) {
+  const start = actionPath(action, {});
+  return `${start}${start?.includes('?') ? '&' : '?'}${query}`;
 }
 
 export class Change {
@@ -39,6 +34,7 @@ export class Change {
     this.phase = 'loading';
     this.message = '';
     this.warning = '';
+    this.hasProblems = false;
     /** A request that changes something is under way. */
     this.isBusy = false;
     /** @type {Destination[]} */
@@ -60,7 +56,9 @@ export class Change {
 
   /** What the user must type to confirm; empty for nothing. */
   get nameToType() {
-    if (!this.preview || !isGrave(this.action, this.preview)) return '';
+    if (!this.preview || this.preview.danger === null) return '';
+    if (this.preview.danger) return this.preview.danger.name;
+    // A leader of version 0.10.0 does not say which changes are harmless.
     return this.action.cluster ? clusterTitle(this.action.cluster) : this.action.subject;
   }
 
@@ -77,7 +75,7 @@ export class Change {
     if (destinations === undefined && !preview) return this.enter('form');
     try {
       if (destinations !== undefined) return await this.findDestinations(destinations);
-      await this.show((await this.send(`${actionPath(this.action, {})}?plan=1`, 'POST')).value);
+      await this.show((await this.send(requestOf(this.action, 'plan=1'), 'POST')).value);
     } catch (error) {
       this.enter('refused', messageOf(error));
     }
@@ -145,7 +143,8 @@ export class Change {
   async carryOut() {
     this.enter('running');
     try {
-      const { message = '' } = await this.send(`${actionPath(this.action, {})}?confirm=${this.preview?.hash}&id=${this.requestId}`, 'POST');
+      const { message = '', reason } = await this.send(requestOf(this.action, `confirm=${this.preview?.hash}&id=${this.requestId}`), 'POST');
+      this.hasProblems = Boolean(reason?.args.length);
       if (this.operation.preview === 'job') return this.enter('closed');
       await Promise.all([this.follow(), this.findUndo()]);
       this.enter('done', message);
@@ -165,6 +164,6 @@ export class Change {
     if (this.action.kind === 'undo' || !moves?.length) return;
     const { host, port } = failed ?? moves[0].server;
     const undo = { ...this.action, kind: 'undo', target: [host, port] };
-    this.undo = await this.send(`${actionPath(undo, {})}?plan=1`, 'POST').then(() => undo, () => undefined);
+    this.undo = await this.send(requestOf(undo, 'plan=1'), 'POST').then(() => undo, () => undefined);
   }
 }

@@ -4,12 +4,12 @@
 import { h } from './dom.js';
 import { oldMasters } from './fleet.js';
 import { address, clusterTitle } from './health.js';
-import { durationText, t } from './i18n.js';
+import { durationText, t, wordingText } from './i18n.js';
 import { jobsSection } from './jobs.js';
 import { lagSection } from './lag.js';
-import { clusterAction } from './operations.js';
+import { clusterAction, keyOf } from './operations.js';
 import { ROW_LIMIT, actionButton, filterField, link, list, note, notice, pending, section, serverLink, showAllButton, table } from './parts.js';
-import { clusterBadge, problemList, problemText } from './problemview.js';
+import { clusterBadge, problemList } from './problemview.js';
 import { unacknowledged } from './records.js';
 import { path } from './routes.js';
 import { serverDetails, serverTable } from './servers.js';
@@ -30,7 +30,7 @@ function clusterRow(state) {
     h('td.short', String(cluster.CountInstances), { 'data-label': t('Servers') }),
     h('td.short', cluster.MaxLagSeconds === undefined ? '–' : durationText(cluster.MaxLagSeconds * 1_000), { 'data-label': t('Lag') }),
     h('td.text', statementSummary(state)),
-    h('td.text', problems.filter((one, index) => index === 0 || one.pause || one.job).map(one => h('p', problemText(one, cluster)))),
+    h('td.text', [problems[0] && h('p', wordingText(problems[0])), problems.length > 1 && note(t('Problems: %1', problems.length))]),
   ]);
 }
 
@@ -62,16 +62,15 @@ export function clustersView(context, { clusters, states, failed }) {
 
 /** @param {Context} context @param {Fleet} fleet @returns {Child[]} */
 export function problemsView(context, { clusters, states, failed }) {
-  const troubled = states.filter(state => state.problems.length || state.level === 'unknown');
+  const troubled = states.filter(state => state.level !== 'ok' || state.downtimed.length);
   const banners = serviceProblems(context);
   return [
     h('h1', t('Problems')),
     clusters.value ? failed && pending(failed) : pending(clusters),
-    h('div', banners.map(one => one.markup)),
+    h('div', banners),
     clusters.value && !banners.length && states.every(state => state.level === 'ok') && (states.length ? notice('ok', t('No problems.')) : noClusters()),
     list(context, troubled, state => h('section', [
       h('div.title', [h('h2', clusterLink(state)), clusterBadge(state)]),
-      statementView(state, context),
       problemList(context, state),
     ])),
   ];
@@ -87,7 +86,9 @@ export function readServers(context) {
   const { cluster, alias, host, port } = context.route.args;
   const asked = host ? `${host}:${port}` : cluster;
   const replaced = oldMasters(context).find(one => address(one.key) === asked);
-  if (replaced) return { servers: context.read(path('cluster', replaced.cluster)), former: asked };
+  const home = replaced ?? /** @type {Assessment[]} */ (context.read('v2/assessments?cached=1').value ?? [])
+    .find(one => one.detached.some(({ server }) => server === asked));
+  if (home) return { servers: context.read(path('cluster', home.cluster)), former: replaced && asked };
   if (cluster) return { servers: context.read(path('cluster', cluster)) };
   return { servers: context.read(alias ? path('cluster/alias', alias) : path('cluster/instance', host, port)) };
 }
@@ -104,9 +105,10 @@ export function clusterView(context, { states, complete, failed }) {
   const title = clusterTitle(info);
   const members = new Set(servers.value.map(server => address(server.Key)));
   /** @type {Instance[]} */
-  const detached = oldMasters(context).filter(one => one.cluster === name && !members.has(address(one.key)))
-    .flatMap(({ key }) => context.read(path('instance', key.Hostname, key.Port)).value ?? []);
-  const kinds = ['graceful-master-takeover-auto', 'rolling-restart', ...state?.pause ? [] : ['pause-failover']];
+  const detached = (state?.detached ?? []).filter(one => !members.has(one.server)).map(one => keyOf(one.server))
+    .flatMap(key => context.read(path('instance', key.Hostname, key.Port)).value ?? []);
+  const isPaused = /** @type {Pause[]} */ (context.read('v2/failover-pauses').value ?? []).some(pause => pause.cluster === name);
+  const kinds = ['graceful-master-takeover-auto', 'rolling-restart', isPaused ? 'resume-failover' : 'pause-failover'];
   const problems = state && problemList(context, state);
   return [
     h('div.title', [
@@ -116,12 +118,12 @@ export function clusterView(context, { states, complete, failed }) {
     ]),
     failed && pending(failed),
     former && notice('info', t('%1 was replaced by %2.', former, name)),
-    state ? statementView(state, context) : notice('unknown', t('Readiness unknown')),
-    selected && section(address(selected), serverDetails(context, selected, info)),
+    state ? statementView(state) : notice('unknown', t('Readiness unknown')),
     h('div.board', [
       topology(context, info, [...servers.value, ...detached], Boolean(state) && complete && servers.fresh, state),
       h('aside', [
         problems && h('div.problems', section(t('Problems'), problems)),
+        selected && section(address(selected), serverDetails(context, selected, info)),
         unacknowledged(context, one => [one.AnalysisEntry.AnalyzedInstanceKey, one.SuccessorKey].some(key => key && members.has(address(key))), info),
         lagSection(context, name),
         jobsSection(context, name),

@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Joins the API's lists into one state for each cluster.
-import { address, clusterTitle } from './health.js';
-import { rankClusters, troubledJobs } from './problems.js';
+import { clusterTitle, compareNames, stateVerdict, worstFirst } from './health.js';
 import { path } from './routes.js';
 
 /**
@@ -11,7 +10,7 @@ import { path } from './routes.js';
  */
 export const oldMasters = ({ read }) => read('v2/old-masters').value ?? [];
 
-/** @param {Context} context @param {Map<string, ClusterFacts>} states @param {Readiness[]} readiness */
+/** @param {Context} context @param {Map<string, ClusterState>} states @param {Readiness[]} readiness */
 function addReadiness({ read }, states, readiness) {
   // A raft leader of an older version makes no statement.
   for (const one of readiness.filter(each => each.statement)) {
@@ -27,50 +26,40 @@ function addReadiness({ read }, states, readiness) {
 }
 
 /**
- * A cluster without an alias changes its name in a switchover.
- * @param {Job} job @param {Cluster} cluster
- */
-const isJobOf = (job, cluster) => job.cluster === clusterTitle(cluster)
-  || job.tasks.some(task => [task.server, task.newMaster].includes(cluster.ClusterName));
-
-/**
  * The number of requests does not grow with the fleet.
  * @param {Context} context @returns {Fleet}
  */
 export function readFleet(context) {
   const { read, trusted, fromStandby } = context;
   const clusters = /** @type {Resource<Cluster[]>} */ (read('clusters-info?lag=1'));
-  const problems = /** @type {Resource<Instance[]>} */ (read('problems'));
+  const assessments = /** @type {Resource<Assessment[]>} */ (read('v2/assessments?cached=1'));
   const downtimed = /** @type {Resource<Instance[]>} */ (read('downtimed'));
-  const findings = /** @type {Resource<Finding[]>} */ (read('v2/findings'));
-  const pauses = /** @type {Resource<Pause[]>} */ (read('v2/failover-pauses'));
-  const jobs = /** @type {Resource<Job[]>} */ (read('v2/jobs'));
   const readiness = /** @type {Resource<Readiness[]>} */ (read('v2/readiness?summary=1')); // the largest, so the others do not wait for it
-  const sources = [problems, downtimed, findings, readiness, pauses, jobs];
+  const sources = [assessments, downtimed, readiness];
   const complete = trusted && clusters.fresh && sources.every(source => source.fresh);
-  const paused = new Map(pauses.value?.map(pause => [pause.cluster, pause]));
-  /** @type {Map<string, ClusterFacts>} */
-  const states = new Map(clusters.value?.map(cluster => [cluster.ClusterName,
-    { cluster, servers: [], findings: [], readiness: [], jobs: [], pause: paused.get(cluster.ClusterName), isGroup: false, complete, fromStandby }]));
-  const left = new Map(oldMasters(context).filter(one => states.has(one.cluster)).map(one => [address(one.key), one.cluster]));
-  /** @param {string} name */
-  const stateOf = name => states.get(left.get(name) ?? name);
-  for (const name of left.keys()) states.delete(name);
-  for (const server of [...problems.value ?? [], ...downtimed.value ?? []]) stateOf(server.ClusterName)?.servers.push(server);
-  for (const finding of findings.value ?? []) stateOf(finding.analysis.ClusterDetails.ClusterName)?.findings.push(finding);
-  if (clusters.value && readiness.value && readiness.fresh) addReadiness(context, states, readiness.value.filter(one => !left.has(one.cluster)));
-  const facts = [...states.values()];
-  for (const job of troubledJobs(jobs.value ?? [], context.now)) facts.find(one => isJobOf(job, one.cluster))?.jobs.push(job);
-  return { clusters, complete, failed: sources.find(source => source.error && !source.value), states: rankClusters(facts) };
+  const assessed = new Map(assessments.value?.map(one => [one.cluster, one]));
+  const homes = new Map(assessments.value?.flatMap(one => one.detached.map(({ server }) => [server, one.cluster])));
+  /** @type {Map<string, ClusterState>} */
+  const states = new Map(clusters.value?.filter(({ ClusterName: name }) => assessed.has(name) || !homes.has(name)).map(cluster => {
+    const { state, problems, detached } = assessed.get(cluster.ClusterName) ?? { state: '', problems: [], detached: [] };
+    // Good news needs current data from the leader.
+    const shown = stateVerdict(state === 'ok' && (!complete || fromStandby) ? '' : state);
+    return [cluster.ClusterName, { cluster, state, ...shown, problems, detached, downtimed: [], readiness: [], isGroup: false, complete }];
+  }));
+  for (const server of downtimed.value ?? []) states.get(homes.get(server.ClusterName) ?? server.ClusterName)?.downtimed.push(server);
+  if (clusters.value && readiness.value && readiness.fresh) addReadiness(context, states, readiness.value.filter(one => !homes.has(one.cluster)));
+  const ranked = [...states.values()].sort((a, b) => worstFirst(a, b) || Number(b.state === 'failed') - Number(a.state === 'failed')
+    || compareNames(clusterTitle(a.cluster), clusterTitle(b.cluster)));
+  return { clusters, complete, failed: sources.find(source => source.error && !source.value), states: ranked };
 }
 
 /**
- * The clusters whose statements the dialog of this action shows.
+ * The clusters whose problems the dialog of this action shows.
  * @param {Action} action @param {ClusterState[]} states
  */
 export function affectedBy({ kind, cluster, target }, states) {
   if (cluster) return states.filter(state => clusterTitle(state.cluster) === clusterTitle(cluster));
   if (kind === 'release-failover-brake' && target[0] !== '*') return states.filter(state => clusterTitle(state.cluster) === target[0]);
   if (!['release-failover-brake', 'enable-global-recoveries'].includes(kind)) return [];
-  return states.filter(state => state.readiness.some(one => one.statement.outcome.startsWith('down')));
+  return states.filter(state => state.state === 'failed');
 }

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Decides how bad a server, an analysis result or a recovery is. `ok` needs complete and current data.
+// Gives servers and recoveries a colour and a label. How bad a server's state is comes from the service; `ok` needs current data.
 import { t } from './i18n.js';
 
 /** @type {Level[]} */
@@ -29,43 +29,36 @@ export const verdict = (level, text) => ({ level, text });
 /** @param {Level} level */
 export const levelText = level => ({ critical: t('Critical'), warning: t('Warning'), unknown: t('Unknown'), info: t('Info'), ok: t('OK') })[level];
 
-/** @param {Instance} server @returns {Verdict | undefined} */
-function faultOf(server) {
-  if (!server.IsLastCheckValid) return verdict('critical', t('Unreachable'));
-  if (!server.IsRecentlyChecked) return verdict('unknown', t('Not checked recently'));
-  if (isReplica(server)) {
-    if (server.ReplicationSQLThreadState !== THREAD.running) return verdict('critical', t('SQL thread stopped'));
-    if (server.ReplicationIOThreadState <= THREAD.stopped) return verdict('critical', t('IO thread stopped'));
-    if (server.ReplicationIOThreadState !== THREAD.running) return verdict('warning', t('IO thread connecting'));
+/** @param {string} state of an assessment @returns {Verdict} */
+export const stateVerdict = state => ({
+  'failed': verdict('critical', t('Failed')), 'not-ready': verdict('critical', t('Not ready')), 'warning': verdict('warning', t('Warning')),
+  'ok': verdict('ok', t('OK')),
+})[state] ?? verdict('unknown', t('Unknown'));
+
+/** @param {Instance} server */
+function faultText(server) {
+  if (!server.IsLastCheckValid) return t('Unreachable');
+  if (!server.IsRecentlyChecked) return t('Not checked recently');
+  if (!isReplica(server)) return '';
+  if (server.ReplicationSQLThreadState !== THREAD.running) return t('SQL thread stopped');
+  if (server.ReplicationIOThreadState <= THREAD.stopped) return t('IO thread stopped');
+  return server.ReplicationIOThreadState === THREAD.running ? '' : t('IO thread connecting');
+}
+
+/** @param {Instance} server @param {boolean} fresh @param {Problem[]} problems of its cluster @returns {Verdict} */
+export function serverVerdict(server, fresh, problems = []) {
+  const fault = isLost(server) ? t('Lost in recovery') : faultText(server);
+  const problem = problems.find(one => one.servers.includes(address(server.Key)));
+  if (problem) {
+    const { level, text } = stateVerdict(problem.severity);
+    const label = {
+      'lag': t('Lagging'), 'errant': t('Errant transactions'), 'member-not-online': t('Group member not online'), 'cannot-probe': t('Probe fails'),
+    }[problem.code];
+    // A server that works does not look broken only because it could not be replaced.
+    return verdict(problem.severity === 'not-ready' && !fault ? 'warning' : level, label ?? (fault || text));
   }
-  if (!server.Problems.length) return undefined;
-  /** @type {Record<string, string>} */
-  const names = {
-    replication_lag: t('Lagging'),
-    errant_gtid: t('Errant transactions'),
-    group_replication_member_not_online: t('Group member not online'),
-  };
-  return verdict('warning', server.Problems.map(code => names[code] ?? code).join(', '));
-}
-
-/** @param {Instance} server @param {boolean} fresh @returns {Verdict} */
-export function serverVerdict(server, fresh) {
-  const fault = faultOf(server);
-  if (!server.IsDowntimed) return fault ?? (fresh ? verdict('ok', t('OK')) : verdict('unknown', t('Unknown')));
-  if (isLost(server)) return verdict('warning', t('Lost in recovery'));
-  return verdict('info', fault ? `${t('In downtime')} · ${fault.text}` : t('In downtime'));
-}
-
-/** @param {Finding} finding */
-export const isOutage = ({ analysis }) => /^(Dead|Unreachable)/.test(analysis.Analysis);
-
-/** @param {Finding} finding @returns {Level} */
-export function findingLevel({ analysis }) {
-  const code = analysis.Analysis;
-  if (code === 'TwoWriteableMasters') return 'critical'; // no downtime excuses a split brain
-  if (analysis.IsDowntimed) return 'info';
-  const noWriter = analysis.StructureAnalysis?.includes('NoWriteableMasterStructureWarning');
-  return noWriter || analysis.IsActionableRecovery || /^(Dead|Unreachable|All|Locked)/.test(code) ? 'critical' : 'warning';
+  if (server.IsDowntimed && !isLost(server)) return verdict('info', fault ? `${t('In downtime')} · ${fault}` : t('In downtime'));
+  return fault || !fresh ? verdict('unknown', fault || t('Unknown')) : verdict('ok', t('OK'));
 }
 
 /**
@@ -83,10 +76,11 @@ export function errorText(quoted) {
 /** @param {Instance} server */
 export const hasSqlError = server => server.ReplicationSQLThreadState === THREAD.stopped && errorText(server.LastSQLError) !== '';
 
-/** @param {Recovery} recovery @param {boolean} hasFailedHook @returns {Verdict} */
-export function recoveryVerdict(recovery, hasFailedHook) {
+/** @param {Recovery} recovery @param {boolean} hasFailedHook @param {number} lost transactions @returns {Verdict} */
+export function recoveryVerdict(recovery, hasFailedHook, lost) {
   if (!recovery.RecoveryEndTimestamp) return verdict('warning', t('Running'));
   if (!recovery.IsSuccessful) return verdict('critical', t('Failed'));
+  if (lost > 0) return verdict('warning', t('Transactions lost: %1', lost));
   return hasFailedHook || recovery.LostReplicas.length || recovery.AllErrors?.some(Boolean)
     ? verdict('warning', t('Succeeded with problems')) : verdict('info', t('Succeeded'));
 }

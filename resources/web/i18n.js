@@ -7,6 +7,7 @@ let catalog = {
   language: 'en',
   texts: /** @type {Map<string, string>} */ (new Map()),
   codes: /** @type {Map<string, string>} */ (new Map()),
+  verdicts: /** @type {Map<string, string>} */ (new Map()),
   steps: /** @type {Map<string, string>} */ (new Map()),
   templates: /** @type {Template[]} */ ([]),
 };
@@ -54,13 +55,14 @@ function templateOf([english, text]) {
 /** @param {string} language @param {(file: string) => Promise<string>} load */
 export async function setLanguage(language, load) {
   const locale = language.replace('-', '_');
-  const files = ['Findings.qml', 'Phrases.qml', 'Plans.qml', ...(language === 'en' ? [] : ['web.tsv', 'service.tsv', `baton_${locale}.ts`])];
-  const [findings, phrases, plans, web = '', service = '', linguist = ''] = await Promise.all(files.map(load));
+  const files = ['Findings.qml', 'Phrases.qml', 'Plans.qml', ...(language === 'en' ? [] : ['web.tsv', 'service.tsv', 'verdicts.tsv', `baton_${locale}.ts`])];
+  const [findings, phrases, plans, web = '', service = '', verdicts = '', linguist = ''] = await Promise.all(files.map(load));
   const rows = readTable(service, locale);
   catalog = {
     language,
     texts: new Map([...rows, ...readTable(web, locale)]),
     codes: readCodes(findings + phrases, linguist),
+    verdicts: new Map(readTable(verdicts, locale)),
     steps: readCodes(plans.split('function ').find(body => body.startsWith('step(')) ?? '', linguist),
     templates: rows.filter(row => row[0].includes('%')).sort((a, b) => b[0].length - a[0].length).map(templateOf),
   };
@@ -103,6 +105,15 @@ export function phraseText(phrases, english) {
   const parts = (phrases ?? []).map(({ code, args }) => fill(catalog.codes.get(code) ?? '', args));
   const text = parts.length && parts.every(Boolean) ? parts.join(' ') : serviceText(english);
   return text.replace(/\b\d{15,}:([0-9a-f]{6})[0-9a-f]{58}\b/g, '$1…');
+}
+
+/**
+ * A text of an assessment or a preview, translated by its code.
+ * @param {Wording} wording
+ */
+export function wordingText({ code, args, said, text }) {
+  const template = catalog.verdicts.get(code);
+  return template ? fill(template, args.map((arg, index) => phraseText(index ? [] : said, arg))) : text;
 }
 
 /** @param {string} kind @param {string} target @param {string} other */

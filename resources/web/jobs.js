@@ -38,10 +38,10 @@ export const jobPreview = job => [
 ];
 
 /** @param {Job} job */
-export const jobTitle = job => (job.kind === 'switchover' ? t('Switchover %1', job.id) : t('Rolling restart %1', job.id));
+const jobTitle = job => (job.kind === 'switchover' ? t('Switchover %1', job.id) : t('Rolling restart %1', job.id));
 
 /** @param {string} kind @param {Job} job @returns {Action} */
-export const jobAction = (kind, job) => ({ kind, subject: `${job.cluster} · ${jobTitle(job)}`, target: [job.id] });
+const jobAction = (kind, job) => ({ kind, subject: `${job.cluster} · ${jobTitle(job)}`, target: [job.id] });
 
 /** @param {Context} context @param {Job} job */
 function jobCard(context, job) {

@@ -72,6 +72,7 @@ export function lagSection({ read, now }, cluster) {
   const curves = all.filter(curve => curve.lagSeconds.some(value => value !== null));
   // The values carry no time, so those of an old response would be drawn as if they were new.
   if (!curves.length || !resource.fresh) return section(t('Lag over time'), note(t('There are no current measurements.')));
+  if (!curves.some(peakOf)) return section(t('Lag over time'), note(t('No lag was measured.')));
   return section(t('Lag over time'), h('div.chart', [
     h('div.plot', chart(layOut(curves, periodMs, now))),
     h('ul.row', curves.map(legendEntry)),

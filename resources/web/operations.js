@@ -24,6 +24,14 @@ const endsBlocker = () => t('This blocker ends. A master that is down is then re
 /** @param {string} endpoint @returns {Operation['path']} */
 const toThisServer = endpoint => ({ cluster, target }) => path(endpoint, cluster?.ClusterName ?? '', ...target);
 
+/** @param {string} scope @returns {Operation} */
+const acknowledging = scope => ({
+  title: t('Acknowledge'),
+  note: t('If this recovery blocks the next automatic failover, that block ends.'),
+  fields: [{ name: 'comment', label: t('Comment') }],
+  path: ({ target }, values) => path(`ack-recovery/${scope}`, ...target) + query(values),
+});
+
 /**
  * By kind, which is also the endpoint unless there is a `path`.
  * @type {Record<string, () => Operation>}
@@ -39,11 +47,18 @@ const OPERATIONS = {
   'graceful-master-takeover-auto': () => ({ title: t('Switchover'), preview: 'plan' }),
   'switchover-to': () => ({ title: t('Switchover to this server'), preview: 'plan', path: toThisServer('graceful-master-takeover-auto') }),
   'recover': () => ({ title: t('Recover'), preview: 'plan' }),
+  'failover': () => ({ title: t('Fail over'), preview: 'plan', path: ({ target }) => `${path('recover', ...target)}?accept-loss=0` }),
+  'failover-with-loss': () => ({
+    title: t('Fail over and accept the loss'), preview: 'plan', isDangerous: true, path: ({ target }) => path('recover', ...target),
+  }),
   'force-master-failover': () => ({ title: t('Force failover'), preview: 'plan', isDangerous: true }),
   'force-master-takeover': () => ({
     title: t('Force failover to this server'), preview: 'plan', isDangerous: true, path: toThisServer('force-master-takeover'),
   }),
-  'rejoin': () => ({ title: t('Rejoin'), preview: 'plan' }),
+  'rejoin': () => ({ title: t('Rejoin'), preview: 'plan', path: ({ kind, target, onto }) => path(kind, ...target) + (onto ? query({ below: onto }) : '') }),
+  'rebuild': () => ({ title: t('Rebuild'), preview: 'plan', isDangerous: true }),
+  'reattach-replica-master-host': () => ({ title: t('Reattach'), preview: 'plan' }),
+  'reset-replica': () => ({ title: t('Reset replication'), preview: 'plan', isDangerous: true }),
   'undo': () => ({ title: t('Undo the last move'), preview: 'plan' }),
   'start-replica': () => ({ title: t('Start replication'), preview: 'plan', opposite: 'stop-replica' }),
   'stop-replica': () => ({ title: t('Stop replication'), preview: 'plan', opposite: 'start-replica' }),
@@ -54,12 +69,9 @@ const OPERATIONS = {
   'pause-job': () => ({ title: t('Pause'), note: t('The job finishes its current task, and then waits until you resume it.') }),
   'resume-job': () => ({ title: t('Resume'), note: t('The job continues with the task at which it paused.') }),
   'abort-job': () => ({ title: t('Abort'), note: t('The job finishes its current task, and cannot be resumed.') }),
-  'acknowledge': () => ({
-    title: t('Acknowledge'),
-    note: t('If this recovery blocks the next automatic failover, that block ends.'),
-    fields: [{ name: 'comment', label: t('Comment') }],
-    path: ({ target }, values) => path('ack-recovery/uid', ...target) + query(values),
-  }),
+  'acknowledge': () => acknowledging('uid'),
+  'ack-cluster-recoveries': () => acknowledging('cluster/alias'),
+  'ack-instance-recoveries': () => acknowledging('instance'),
   'begin-downtime': () => ({
     title: t('Begin downtime'),
     note: t('Baton does not fail over a server in downtime, and takes it out of the published readers.'),
@@ -118,24 +130,14 @@ export const serverAction = (kind, key, cluster) => ({ kind, subject: address(ke
 /** @param {string} kind @param {Cluster} cluster @returns {Action} */
 export const clusterAction = (kind, cluster) => ({ kind, subject: clusterTitle(cluster), target: [cluster.ClusterName], cluster });
 
-/**
- * By the code of a reason or of its remedy.
- * @type {Record<string, string>}
- */
-const REMEDIES = {
-  'in-downtime': 'end-downtime', 'in-maintenance': 'end-maintenance', 'close-it': 'set-read-only', 'office': 'set-read-only',
-  'take-back': 'rejoin', 'rejoin-replica': 'rejoin',
-};
+/** @param {string} name `host:port` @returns {Key} */
+export const keyOf = name => ({ Hostname: name.slice(0, name.lastIndexOf(':')), Port: Number(name.slice(name.lastIndexOf(':') + 1)) });
 
-/**
- * The operation that the service advises, unless the operator has to check or choose something first.
- * @param {Reason} reason @param {Key} key the server that it is about @param {Cluster} cluster @returns {Action | undefined}
- */
-export function remedyOf({ whySaid, remedySaid }, key, cluster) {
-  const why = whySaid?.[0];
-  if (why?.code === 'recovered-lately') return { ...clusterAction('acknowledge', cluster), target: [why.args[0]] };
-  const kind = REMEDIES[why?.code ?? ''] ?? REMEDIES[remedySaid?.[0]?.code ?? ''];
-  return kind ? serverAction(kind, key, cluster) : undefined;
+/** @param {AdvisedCommand} command @param {Problem} problem @param {Cluster} cluster @returns {Action} */
+export function advisedAction({ name, server, cluster: alias, options }, problem, cluster) {
+  if (name === 'failover') return serverAction('accept-loss' in options ? 'failover-with-loss' : 'failover', keyOf(problem.servers[0]), cluster);
+  if (server) return { ...serverAction(name, keyOf(server), cluster), onto: options.to };
+  return { ...clusterAction(name === 'resume' ? 'resume-failover' : name, cluster), target: [options.job ?? alias].filter(Boolean) };
 }
 
 /**
@@ -149,7 +151,7 @@ export function menuOf(server, inMaintenance, source) {
     source && isReplica(source) && !source.IsCoMaster && 'take-master', 'undo'];
   const asMaster = isLost(server) ? [] : ['graceful-master-takeover-auto'];
   return [
-    isLost(server) ? 'rejoin' : !server.IsLastCheckValid && server.Replicas.length > 0 && 'recover',
+    isLost(server) ? 'rejoin' : !server.IsLastCheckValid && isReplica(server) && server.Replicas.length > 0 && 'recover',
     ...isReplica(server) ? asReplica : asMaster,
     server.Replicas.length > 0 && 'move-replicas',
     server.ReadOnly ? 'set-writeable' : 'set-read-only',
@@ -163,5 +165,5 @@ export function menuOf(server, inMaintenance, source) {
 
 /** @param {Instance} server @param {Cluster} cluster @param {boolean} inMaintenance @param {Instance} [source] @returns {Action} */
 export const menuAction = (server, cluster, inMaintenance, source) => ({
-  ...serverAction('menu', server.Key, cluster), kinds: menuOf(server, inMaintenance, source), isCoMaster: server.IsCoMaster,
+  ...serverAction('menu', server.Key, cluster), kinds: menuOf(server, inMaintenance, source),
 });

@@ -4,10 +4,9 @@
 import { clusterView, clustersView, poolsView, problemsView, readServers, searchView } from './clusters.js';
 import { h } from './dom.js';
 import { readFleet } from './fleet.js';
-import { verdict, worstFirst } from './health.js';
+import { verdict } from './health.js';
 import { t, timeText } from './i18n.js';
 import { badge, facts, link, note, pending } from './parts.js';
-import { counted } from './problems.js';
 import { auditView, detectionsView, recoveriesView, recoveryView } from './records.js';
 import { fleetButtons, leaderOf, serviceProblems } from './switches.js';
 
@@ -43,11 +42,11 @@ function navigation({ view }, count) {
 
 /**
  * The number of all problems, at the level of the worst. A question mark says that there may be more.
- * @param {Fleet} fleet @param {Banner[]} banners
+ * @param {Fleet} fleet
  */
-function problemCount({ states, complete }, banners) {
-  const problems = counted([...banners, ...states.flatMap(state => state.problems)]).sort(worstFirst);
-  return verdict(problems[0]?.level ?? 'info', complete ? `${problems.length}` : `${problems.length || ''}?`);
+function problemCount({ states, complete }) {
+  const count = states.flatMap(state => state.problems).length;
+  return verdict(count ? states[0].level : 'info', complete ? `${count}` : `${count || ''}?`);
 }
 
 /**
@@ -67,7 +66,7 @@ export function renderPage(poller, route, showAll, dragged) {
   const fleet = readFleet(context);
   const main = VIEWS[route.view](context, fleet);
   const banners = serviceProblems(context);
-  const count = problemCount(fleet, banners);
+  const count = problemCount(fleet);
   const stale = poller.stalest();
   const error = health.error ?? caller.error ?? stale?.error;
   const connection = trusted ? verdict('info', t('Live')) : verdict('unknown', t('Unknown'));
@@ -76,7 +75,7 @@ export function renderPage(poller, route, showAll, dragged) {
     navigation: navigation(route, count),
     connection: [badge(stale ? verdict('critical', t('Stale')) : connection)],
     alert: [(stale || error) && h('p', [stale && h('strong', t('Stale: last updated %1.', timeText(stale.loadedAt))), ' ', error])],
-    notices: route.view === 'problems' ? [] : banners.map(one => one.markup),
+    notices: route.view === 'problems' ? [] : banners,
     about: [
       caller.value?.mayWrite === false && note(t('You have read-only access.')),
       link(t('Status'), 'status'),

@@ -24,21 +24,12 @@ function isSwitchover({ read }, recovery) {
   return Boolean(read(path('v2/recovery', recovery.UID)).value?.plan?.command?.startsWith('graceful-'));
 }
 
-/**
- * It takes a request for each recovery, so lists look only at the unacknowledged ones.
- * @param {Context} context @param {Recovery} recovery @returns {Dossier['steps']}
- */
-function failedHooks({ read, route }, recovery) {
-  if (recovery.Acknowledged && route.view !== 'recovery') return [];
-  /** @type {Resource<Dossier>} */
-  const dossier = read(path('v2/recovery', recovery.UID));
-  return dossier.value?.steps.filter(step => step.hooks && step.state === 'failed') ?? [];
-}
-
 /** @param {Context} context @param {Recovery} recovery @param {Cluster} [cluster] */
 function recoveryCard(context, recovery, cluster = recovery.AnalysisEntry.ClusterDetails) {
-  const hooks = recovery.IsSuccessful ? failedHooks(context, recovery) : [];
-  const judged = recoveryVerdict(recovery, hooks.length > 0);
+  /** @type {Dossier | undefined} */
+  const dossier = recovery.IsSuccessful ? context.read(path('v2/recovery', recovery.UID)).value : undefined;
+  const hooks = dossier?.steps.filter(step => step.hooks && step.state === 'failed') ?? [];
+  const judged = recoveryVerdict(recovery, hooks.length > 0, dossier?.plan?.knownLoss ?? 0);
   const title = titleOf(recovery, isSwitchover(context, recovery) ? t('Switchover') : undefined);
   const successor = recovery.IsSuccessful && recovery.SuccessorKey?.Hostname ? [' → ', serverLink(recovery.SuccessorKey)] : [];
   return h(`div.card.${judged.level}`, [

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Markup of servers: a table of them, and the details of one.
 import { h } from './dom.js';
-import { THREAD, address, clusterTitle, findingLevel, isCurrent, isLost, isReplica, levelText, serverVerdict, verdict, worstFirst } from './health.js';
+import { THREAD, address, clusterTitle, isCurrent, isLost, isReplica, serverVerdict } from './health.js';
 import { durationText, t, timeText } from './i18n.js';
 import { serverAction } from './operations.js';
 import { ROW_LIMIT, actionButton, badge, facts, link, pending, serverLink, showAllButton, table } from './parts.js';
@@ -45,21 +45,12 @@ export const versionText = server => server.Version.replace(/(-MariaDB).*|-log$/
 export const lagText = server => isCurrent(server) && isReplica(server) && server.ReplicationLagSeconds.Valid
   && durationText(server.ReplicationLagSeconds.Int64 * 1_000);
 
-/**
- * The server's own verdict, unless an analysis result about it is worse.
- * @param {Instance} server @param {boolean} fresh @param {Finding[]} [findings]
- */
-export function analysedVerdict(server, fresh, findings = []) {
-  const levels = findings.filter(one => address(one.analysis.AnalyzedInstanceKey) === address(server.Key)).map(findingLevel);
-  return [serverVerdict(server, fresh), ...levels.map(level => verdict(level, levelText(level)))].sort(worstFirst)[0];
-}
-
 /** @param {Context} context @param {Instance[]} servers @param {boolean} fresh @param {ClusterState[]} states */
 export function serverTable(context, servers, fresh, states) {
   const byName = new Map(states.map(state => [state.cluster.ClusterName, state]));
   const rows = servers.slice(0, context.showAll ? Infinity : ROW_LIMIT).map(server => {
     const state = byName.get(server.ClusterName);
-    const judged = analysedVerdict(server, fresh, state?.findings);
+    const judged = serverVerdict(server, fresh, state?.problems);
     const role = isCurrent(server) ? `${roleText(server)} · ${accessText(server)}` : roleText(server);
     const cells = [badge(judged), state && clusterTitle(state.cluster), role, lagText(server), server.DataCenter, versionText(server)];
     return h(`tr.card.${judged.level}`, [h('td.name', serverLink(server.Key)), ...cells.map(cell => h('td', cell))]);

@@ -3,23 +3,15 @@
 // Markup of the service's statement about a cluster, and of the results of doctor. The page adds no judgement of its own.
 import { h } from './dom.js';
 import { levelText, verdict, worstFirst } from './health.js';
-import { phraseText, serviceText, t } from './i18n.js';
-import { remedyOf } from './operations.js';
-import { actionButton, badge, list, note } from './parts.js';
-import { isSwitch } from './problems.js';
+import { serviceText, t } from './i18n.js';
+import { badge, list, note } from './parts.js';
 import { path } from './routes.js';
 
-/** @param {StatementLine} line */
-export function lineText({ kind, text, said }) {
-  if (kind === 'blocker') return t('Blocker: %1', phraseText(said, text));
-  return kind === 'warning' ? t('Warning: %1', serviceText(text)) : serviceText(text);
-}
-
 /**
- * Good news needs current data from the leader.
- * @param {ClusterState} state @param {Statement} statement
+ * Its blockers and warnings are among the cluster's problems.
+ * @param {Statement} statement
  */
-const toneOf = ({ complete, fromStandby }, { level }) => (['ok', 'info'].includes(level) && (!complete || fromStandby) ? 'unknown' : level);
+const headline = ({ lines }) => lines.filter(line => ['protection', 'outcome'].includes(line.kind)).map(line => serviceText(line.text)).join(' ');
 
 /** @param {ClusterState} state */
 const noStatement = ({ isGroup }) => (isGroup ? t('The group elects its own primary.') : t('Readiness unknown'));
@@ -27,31 +19,13 @@ const noStatement = ({ isGroup }) => (isGroup ? t('The group elects its own prim
 /** @param {ClusterState} state @returns {Child[]} */
 export function statementSummary(state) {
   if (!state.readiness.length) return [note(noStatement(state))];
-  return state.readiness.map(({ statement }) => h(`p.summary.${toneOf(state, statement)}`, statement.summary.map(serviceText).join(' '),
-    { title: statement.lines.map(lineText).join('\n') }));
+  return state.readiness.map(({ statement }) => h('p.summary', statement.summary.map(serviceText).join(' '), { title: headline(statement) }));
 }
 
-/** @param {Context} context @param {Cluster} cluster @param {Readiness} readiness @param {StatementLine} line */
-function remedyView(context, cluster, { blockers, master }, line) {
-  const blocker = blockers.find(one => one.why === line.text);
-  if (!blocker?.remedy || isSwitch(blocker)) return false;
-  const action = remedyOf(blocker, master, cluster);
-  return (action && actionButton(context, action)) || h('span.muted', phraseText(blocker.remedySaid, blocker.remedy));
-}
-
-/** @param {ClusterState} state @param {Context} [context] without one, there are no remedies */
-export function statementView(state, context) {
-  if (!state.readiness.length) return h('div', h('div.statement.unknown', h('p', noStatement(state))));
-  return h('div', state.readiness.map(readiness => {
-    const { statement } = readiness;
-    const headline = statement.lines.filter(line => ['protection', 'outcome'].includes(line.kind));
-    return h(`div.statement.${toneOf(state, statement)}`, [
-      h('p', headline.map(lineText).join(' ')),
-      ...statement.lines.filter(line => !headline.includes(line))
-        .map(line => h('p', [lineText(line), ' ', context && remedyView(context, state.cluster, readiness, line)])),
-    ]);
-  }));
-}
+/** @param {ClusterState} state */
+export const statementView = state => h('div', state.readiness.length
+  ? state.readiness.map(({ statement }) => h(`div.statement.${state.level}`, h('p', headline(statement))))
+  : h('div.statement.unknown', h('p', noStatement(state))));
 
 /** @param {Check[]} checks those of one rule, the worst first */
 function ruleCard(checks) {

@@ -5,8 +5,8 @@ import { h } from './dom.js';
 import { t } from './i18n.js';
 import { actionButton } from './parts.js';
 
-/** @param {Level} level @param {string} text @param {Child[]} buttons @returns {Banner} */
-const banner = (level, text, ...buttons) => ({ level, markup: h(`div.notice.head.${level}`, [h('span', text), h('div.row', buttons)]) });
+/** @param {Level} level @param {string} text @param {Child[]} buttons @returns {Markup} */
+const banner = (level, text, ...buttons) => h(`div.notice.head.${level}`, [h('span', text), h('div.row', buttons)]);
 /** @param {Context} context @returns {string | undefined} */
 const globalState = ({ read }) => read('check-global-recoveries').value;
 /** @param {NodeHealth} health */
@@ -20,7 +20,7 @@ function nodeBanner(health, { node: { failedMembers } }) {
   return !health.IsActiveNode && banner('info', t('This node shows stored data. The leader, %1, may know of more problems.', leader));
 }
 
-/** @param {Context} context @returns {Banner[]} */
+/** @param {Context} context @returns {Markup[]} */
 export function serviceProblems(context) {
   const [health, caller] = [context.read('health'), context.read('v2/caller')];
   /** @type {Brake | undefined} */

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Markup of a cluster's tree. A card keeps its size whatever happens to its server; the list of problems has the details.
 import { h } from './dom.js';
-import { THREAD, address, isCurrent, isLost, isReplica } from './health.js';
+import { THREAD, address, isCurrent, isLost, isReplica, serverVerdict } from './health.js';
 import { durationText, serviceText, t } from './i18n.js';
 import { menuAction, operationOf, serverAction } from './operations.js';
 import { ROW_LIMIT, actionButton, badge, serverLink, showAllButton } from './parts.js';
 import { path } from './routes.js';
-import { accessText, analysedVerdict, lagText, roleText, versionText } from './servers.js';
+import { accessText, lagText, roleText, versionText } from './servers.js';
 import { buildTree } from './tree.js';
 
 /** @typedef {import('./tree.js').Branch} Branch */
@@ -80,7 +80,7 @@ export function topology(context, cluster, servers, fresh, state) {
   /** @param {Branch} branch */
   function card(branch) {
     const { server, name, parent } = branch;
-    const judged = analysedVerdict(server, fresh, state?.findings);
+    const judged = serverVerdict(server, fresh, state?.problems);
     const duties = { acknowledges: acknowledges(branch, state?.readiness ?? []), isReader: readers.has(name), isLocked: locked.has(name) };
     return h(`div.card.${judged.level}${isMaster(server) ? '.master' : ''}`, [
       h('div.head', [
@@ -100,5 +100,5 @@ export function topology(context, cluster, servers, fresh, state) {
   /** @param {Branch[]} branches @returns {Markup} */
   const render = branches => h('ul', branches.flatMap(branch => (room-- <= 0 && branch.level === 'ok'
     ? [] : h('li', [card(branch), branch.children.length > 0 && render(branch.children)]))));
-  return h('section.tree', [render(buildTree(servers)), showAllButton(context, servers.length)], { 'aria-label': t('Topology'), 'data-scope': 'tree' });
+  return h('section.tree', [render(buildTree(servers, state?.problems)), showAllButton(context, servers.length)], { 'aria-label': t('Topology'), 'data-scope': 'tree' });
 }

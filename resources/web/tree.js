@@ -5,7 +5,7 @@ import { address, compareNames, isLost, isReplica, serverVerdict, worstFirst } f
 /** @typedef {{server: Instance, name: string, level: Level, parent?: Branch, children: Branch[]}} Branch */
 
 /**
- * Gives each branch the worst level within it. The order is by name, so that no card moves when its health changes.
+ * Gives each branch the worst level within it. The order is by data centre and name, so that no card moves when its health changes.
  * @param {Branch[]} branches
  */
 function sortBranches(branches) {
@@ -13,16 +13,16 @@ function sortBranches(branches) {
     const [worst] = [...sortBranches(branch.children)].sort(worstFirst);
     if (worst && worstFirst(worst, branch) < 0) branch.level = worst.level;
   }
-  return branches.sort((a, b) => compareNames(a.name, b.name));
+  return branches.sort((a, b) => compareNames(a.server.DataCenter, b.server.DataCenter) || compareNames(a.name, b.name));
 }
 
 /**
  * The roots of the topology. Every server occurs once, and an old master comes last; a replication loop is cut above a writable member, if it has one.
- * @param {Instance[]} servers @returns {Branch[]}
+ * @param {Instance[]} servers @param {Problem[]} [problems] @returns {Branch[]}
  */
-export function buildTree(servers) {
+export function buildTree(servers, problems) {
   /** @type {Branch[]} */
-  const branches = servers.map(server => ({ server, name: address(server.Key), level: serverVerdict(server, true).level, children: [] }));
+  const branches = servers.map(server => ({ server, name: address(server.Key), level: serverVerdict(server, true, problems).level, children: [] }));
   const byName = new Map(branches.map(branch => [branch.name, branch]));
   for (const branch of branches.sort((a, b) => Number(b.server.ReadOnly) - Number(a.server.ReadOnly))) {
     const { server } = branch;

@@ -25,21 +25,23 @@ interface Server {
 }
 interface Cluster { ClusterName: string; ClusterAlias: string; CountInstances: number; MaxLagSeconds?: number }
 interface Phrase { code: string; args: string[] }
-interface Reason { why: string; remedy: string; whySaid?: Phrase[]; remedySaid?: Phrase[] }
-interface Gate extends Reason { gate: string }
-interface Analysis {
-  AnalyzedInstanceKey: Key; ClusterDetails: Cluster; Analysis: string; Description: string;
-  StructureAnalysis: string[] | null; IsDowntimed: boolean; IsActionableRecovery: boolean; IsMaster: boolean;
+interface Wording extends Phrase { text: string; said?: Phrase[] }
+interface AdvisedCommand { name: string; server: string; cluster: string; options: Record<string, string>; line: string }
+interface Problem extends Wording {
+  severity: string; servers: string[]; consequences: Wording[]; action: Wording | null; commands: AdvisedCommand[];
+  riskyCommand: AdvisedCommand | null; price: Wording | null;
 }
-interface Finding { analysis: Analysis; evidence: Reason & { gate: Gate | null } }
+interface Assessment { cluster: string; state: string; problems: Problem[]; detached: { server: string }[] }
+interface Afterwards { problems: Problem[]; protection: Wording | null }
+interface Danger extends Wording { name: string }
+interface Analysis { AnalyzedInstanceKey: Key; ClusterDetails: Cluster; Analysis: string }
 interface Check { rule: string; severity: Level; servers: string[]; consequence: string; remedy: string }
-interface StatementLine { kind: string; text: string; gate?: string; said?: Phrase[] }
-interface Statement { level: Level; outcome: string; summary: string[]; lines: StatementLine[] }
+interface Statement { summary: string[]; lines: { kind: string; text: string }[] }
 interface Readiness {
-  cluster: string; master: Key; statement: Statement; blockers: Gate[]; warnings: string[];
+  cluster: string; master: Key; statement: Statement;
   protection: { configured: string; policy: string; state: string; acknowledgers: string[] };
-  /** A summary has `briefChecks` instead. */
-  checks?: Check[]; briefChecks?: Pick<Check, 'rule' | 'severity'>[];
+  /** A summary has none. */
+  checks?: Check[];
 }
 interface Curve { server: string; lagSeconds: (number | null)[] }
 interface Recovery {
@@ -56,6 +58,7 @@ interface Step {
 interface Plan {
   hash: string; summary: string; stages: { pointOfNoReturn: boolean; steps: Step[] }[]; warnings: string[];
   knownLoss: number; unknownLoss?: string; outageMicroseconds?: number; failed: PlanKey | null; moves?: { server: PlanKey }[];
+  afterwards?: Afterwards | null; danger?: Danger | null;
 }
 interface PlanRun { uid: string; ended: boolean; plan: Plan; steps: Step[] }
 interface Destination { key: Key; possible: boolean; why: string; operation: string[] }
@@ -71,28 +74,23 @@ interface Audit { acts: AuditEntry[]; hasMarks: boolean; isWhole: boolean }
 interface Job {
   id: number; kind: string; state: string; stop: string; phase: string; status: string; at: string; changed: string; cluster: string;
   hash: string; warnings: string[]; lacksCandidate: boolean; leftUndone?: string[]; hookOutput: string;
-  tasks: { server: string; newMaster: string; ended: string }[];
+  tasks: { server: string; newMaster: string; ended: string }[]; danger?: Danger | null;
 }
 interface Caller { user: string; mayWrite: boolean; node: { failedMembers?: { name: string }[] } }
 interface NodeHealth { Hostname: string; IsActiveNode: boolean; ActiveNode: { Hostname: string } | null; RaftLeader: string }
 
 type Level = 'critical' | 'warning' | 'unknown' | 'info' | 'ok';
 interface Verdict { level: Level; text: string }
-/** `servers` has those with a problem or a downtime. `complete`: all sources are loaded and current. */
-interface ClusterFacts {
-  cluster: Cluster; servers: Instance[]; findings: Finding[]; readiness: Readiness[]; jobs: Job[]; pause?: Pause;
-  isGroup: boolean; complete: boolean; fromStandby: boolean;
+/** `complete`: all sources are loaded and current. */
+interface ClusterState extends Omit<Assessment, 'cluster'>, Verdict {
+  cluster: Cluster; downtimed: Instance[]; readiness: Readiness[]; isGroup: boolean; complete: boolean;
 }
-/** It has one of the optional members. `rules` are doctor's. */
-interface Problem { level: Level; finding?: Finding; server?: Instance; job?: Job; pause?: Pause; statement?: Statement; rules?: string[] }
-interface ClusterState extends ClusterFacts { level: Level; problems: Problem[] }
 /** Without `clusters.value` there are no states; `failed` is any other source that could not be loaded. */
 interface Fleet { clusters: Resource<Cluster[]>; states: ClusterState[]; complete: boolean; failed?: Resource<unknown> }
-interface Banner { level: Level; markup: Markup }
 interface Route { view: string; args: Record<string, string> }
-/** `kinds` are the entries of a menu; `onto` is the server on which another was dropped. */
+/** `kinds` are the entries of a menu; `onto` is the server on which another was dropped, or that it rejoins. */
 interface Action {
-  kind: string; subject: string; target: (string | number)[]; cluster?: Cluster; kinds?: string[]; onto?: string; isCoMaster?: boolean;
+  kind: string; subject: string; target: (string | number)[]; cluster?: Cluster; kinds?: string[]; onto?: string;
 }
 interface Field { name: string; label: string; value?: string; options?: [string, string][] }
 interface Operation {
@@ -101,7 +99,7 @@ interface Operation {
   /** The user picks one of the service's destinations, which are asked for with this query. */
   destinations?: string;
 }
-interface Reply { value: any; size: number; message?: string; warning?: string }
+interface Reply { value: any; size: number; message?: string; warning?: string; reason?: Phrase }
 /** `value` is the last good response; `error` is about the last request. */
 interface Resource<T> { value?: T; error?: string; fresh: boolean }
 /** What a view is computed from. */

@@ -39,6 +39,11 @@ class OnLaptop(operating.Operating):
 
 class TwelveServers(OnLaptop):
     nodes = 12
+    options = ("--read-only=1",)  # a cluster whose master starts writable has a warning
+
+    def begin(self, **overrides) -> None:
+        self.sb.master.sql("SET GLOBAL read_only = 0")
+        super().begin(**overrides)
 
     def test_four_levels_fit_and_cards_and_focus_stay(self):
         """Nine leaves are the most that such a tree can have."""
@@ -49,7 +54,6 @@ class TwelveServers(OnLaptop):
         page.wait(lambda: len(page.texts(".tree .card.ok")) == 12, "not all servers are OK")
         page.see(".tree li li li li", self.name("n5"))
         page.see(".statement", "takes over")
-        page.wait(lambda: len(page.texts(".statement p")) <= 3, "the statement warns of lag")
         boxes = page.boxes(".tree .card")
         self.assertLessEqual(max(box["right"] for box in boxes), page.boxes(".tree")[0]["right"])
         self.assertLessEqual(max(box["bottom"] for box in boxes), HEIGHT)
@@ -76,7 +80,7 @@ class TwelveServers(OnLaptop):
         self.assert_source("n3", "n4")
         self.close()
         page.driver.find_element("css selector", ".doctor summary").click()
-        page.driver.execute_script("document.querySelector('.chart').scrollIntoView()")
+        page.driver.execute_script("document.querySelector('.doctor').scrollIntoView()")
         page.screenshot("doctor")
         rules = page.texts(".doctor[open] strong")
         self.assertCountEqual(rules, set(rules))
@@ -94,12 +98,10 @@ class Protected(OnLaptop, policies.Managed):
         page.see(".statement", *(line["text"] for line in statement["lines"]))
         page.see(".tree .master", self.name("n1"), "Master")
         page.see(".tree .card", self.name("n2"), "acknowledges", "reader", self.baton.instance("n2")["DataCenter"])
-        page.see(".chart", self.name("n2"), self.name("n3"), "0 s")
-        page.see(".chart .time-axis", ":")
         self.see_count(0)
         self.screenshots("protected")
         page.press("Switchover")
-        page.see("dialog .statement", "The cluster is protected")
+        page.see("dialog .afterwards", "no new problem", "protected")
         page.screenshot("outcome")
         self.assertLess(page.boxes("dialog .final")[0]["bottom"], page.boxes("dialog .body")[0]["bottom"])
         self.close()
@@ -120,6 +122,14 @@ class Protected(OnLaptop, policies.Managed):
         page.wait(lambda: len(page.texts(".audit .card")) == 1, "the audit is not filtered")
         page.see(".audit", "role=backup")
 
+        self.open("cluster/alias/shop")
+        self.sb.master.sql("CREATE DATABASE sales")
+        with servers.root_session(self.sb.node("n3")) as session:
+            session("FLUSH TABLES WITH READ LOCK")
+            self.sb.master.sql("DROP DATABASE sales")
+            page.see(".chart", self.name("n2"), self.name("n3"))
+            page.see(".chart .time-axis", ":")
+
     def test_buttons_end_a_second_writer_a_duplicate_key_and_a_long_downtime(self):
         page, replica = self.page, self.sb.node("n3")
         self.open("cluster/alias/shop")
@@ -136,8 +146,8 @@ class Protected(OnLaptop, policies.Managed):
             session("SET sql_log_bin=0")
             session("INSERT INTO sales.orders VALUES (1)")
         self.sb.master.sql("INSERT INTO sales.orders VALUES (1)")
-        page.see(".problem", "stopped with an error")
-        page.see(".problem", "This replica is writable")
+        page.see(".problem", "Duplicate entry")
+        page.see(".problem", "writable", "Make read-only")
         self.screenshots("broken")
         for view, selector in (("Audit", ".audit"), ("Clusters", ".clusters"), ("Problems", ".problem")):
             page.press(view)
@@ -145,11 +155,14 @@ class Protected(OnLaptop, policies.Managed):
             self.see_count(2)
             self.screenshots(view.lower())
         page.wait(lambda: self.baton.get("v2/readiness")[0]["protection"]["acknowledgers"] == [self.name("n2")], "n3 acknowledges")
-        for button, name in (("Make read-only", ""), ("Skip the transaction", "shop")):
-            page.press(button)
-            self.carry_out(button, name)
-            self.close()
-        page.see(".statement", f"{replica.address} has skipped a transaction")
+        page.press("Make read-only")
+        self.carry_out("Make read-only")
+        self.close()
+        self.open("cluster/alias/shop")
+        self.choose("n3", "Skip the transaction")
+        self.carry_out("Skip the transaction", "shop")
+        self.close()
+        page.see(".problem", f"{replica.address} has skipped a transaction")
         self.baton.get(f"untag/{replica.host}/{replica.port}/baton-skipped")
         self.see_count(0)
         self.assertEqual((servers.writeable(replica), replica.replica_status().sql), (False, "Yes"))
@@ -159,7 +172,7 @@ class Protected(OnLaptop, policies.Managed):
         page.type("move", Keys.TAB, "ann", Keys.TAB, "30")
         self.confirm("Begin downtime")
         self.assertEqual(self.store("SELECT round(julianday(end_timestamp) - julianday('now')) FROM database_instance_downtime"), [(30,)])
-        page.see(".statement", "Blocker:", "End downtime")
+        page.see(".problem", "would not fail over", "End downtime")
         page.screenshot("blocked")
         page.press("End downtime")
         self.confirm("End downtime")

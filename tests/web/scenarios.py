@@ -77,14 +77,14 @@ class Jobs(InBrowser):
         self.page.see(".card", "Rolling restart 1", "paused", "exit code 1", "Switchover to")
         self.page.screenshot("job")
         self.page.press("Clusters")
-        self.page.see(".clusters", "Rolling restart 1 is paused")
+        self.page.see(".clusters", "Job 1", "paused")
         self.page.press("Problems")
         for button, audited in (("Resume", "asks to resume"), ("Abort", "asks to abort")):
             self.page.press(button)
             self.page.press(button)
             self.page.gone("dialog")
             self.assertIn(audited, str(self.baton.get("audit")))
-        self.open("cluster/alias/shop")
+            self.open("cluster/alias/shop")
         self.page.see(".card", "Rolling restart 1", "aborted")
 
 
@@ -94,24 +94,25 @@ class Page(InBrowser):
         self.open("")
         page.press("shop")
         page.see(".tree li li .ok", "Lag: 0 s", self.baton.instance("n2")["Version"][:5])
-        page.see(".statement", "takes over", "Warning: semi-sync is off")
+        page.see(".statement", "takes over")
         page.screenshot("healthy")
         self.baton.api("disable-global-recoveries")
         self.sb.fault("n1", "kill9")
-        page.see(".card.critical", "The master does not respond", "Why no failover?", "disabled")
-        page.see(".statement", "Baton does not replace it", "Blocker:")
+        page.see(".problem.critical", "The master does not respond")
+        page.see(".problem.critical", "Baton does not act", "disabled", "Enable recoveries")
+        page.see(".statement", "Baton does not replace it")
         page.see(".tree .card", old, "Unreachable")
         page.see(".tree .card", "IO thread connecting")
-        for language, words in (("zh-CN", "为何未切换"), ("zh-TW", "為何未移轉"), ("en", "Why no")):
+        for language, words in (("zh-CN", "Baton 不采取行动"), ("zh-TW", "Baton 不採取行動"), ("en", "Baton does not act")):
             Select(page.driver.find_element("id", "language")).select_by_value(language)
-            page.see("h3", words)
+            page.see(".problem", words)
             page.driver.execute_script("scrollTo(0, 0)")
             page.screenshot(f"dead-{language}")
         self.baton.api("enable-global-recoveries")
         recovery = self.baton.wait_recovered("n1")
         page.see(".tree > ul > li > .card", self.settled().address, "Master", "writable")
         page.see("button", "Acknowledge")
-        page.see(".statement", "takes over", "Warning: semi-sync is off")
+        page.see(".statement", "takes over")
         page.emulate(1200, "light")
         page.screenshot("recovered")
         page.emulate(scheme="light")
@@ -138,7 +139,7 @@ class Page(InBrowser):
     def follow_links(self, old, recovery):
         new = self.settled().address
         self.baton.api(f"submit-pool-instances/readers?instances={new}")
-        links = (("clusters", "Clusters", "left the cluster"), ("clusters-analysis", "Problems", "left the cluster"),
+        links = (("clusters", "Clusters", "old master"), ("clusters-analysis", "Problems", "old master"),
                  (f"cluster/{old}", "shop", f"replaced by {new}"), ("cluster/alias/shop", "shop", new),
                  (f"cluster-pools/{new}", "Pools", "readers"), (f"search/{new}", "Search", "writable"),
                  ("audit", "Audit", old), (f"audit/instance/{self.key('n1')}/0", "Audit", "Done"),
@@ -189,10 +190,12 @@ class Page(InBrowser):
         servers = [self.baton.instance("n1")] + [replica | {"Key": {"Hostname": f"db{n}", "Port": 3306}} for n in range(1999)]
         servers[-1] |= {"Key": {"Hostname": HTML + "x" * 80, "Port": 3306}, "IsLastCheckValid": False, "ClusterName": "db499:3306"}
         clusters = [{"ClusterName": f"db{n}:3306", "ClusterAlias": f"shard{n}", "CountInstances": 4} for n in range(500)]
-        proxy.replaced = {"/api/cluster/alias/shop": servers, "/api/problems": servers[-1:],
+        self.baton.api("disable-global-recoveries")
+        troubled = self.baton.get("v2/assessments")[0] | {"cluster": "db499:3306"}
+        proxy.replaced = {"/api/cluster/alias/shop": servers, "/api/v2/assessments?cached=1": [troubled],
                           "/api/clusters-info?lag=1": clusters + self.baton.get("clusters-info")}
         self.open("clusters")
-        self.page.see(".clusters tr:first-child", "shard499", "unreachable")
+        self.page.see(".clusters tr:first-child", "shard499", "Not ready")
         self.page.screenshot("many-clusters")
         self.open("cluster/alias/shop")
         self.page.see(".tree li li", HTML, "Unreachable")

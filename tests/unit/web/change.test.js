@@ -7,12 +7,12 @@ import { ServiceError } from '../../../resources/web/api.js';
 import { Change } from '../../../resources/web/change.js';
 import { changeView } from '../../../resources/web/changeview.js';
 import { actionPath, menuOf, serverAction } from '../../../resources/web/operations.js';
-import { cluster, job, key, server } from './fixtures.js';
+import { cluster, job, key, problem, server, wording } from './fixtures.js';
 
 const STEP = { id: 1, kind: 'point-to', target: { host: 'b', port: 3306 }, other: null, hooks: '', why: '' };
 /** @param {string} hash @returns {Plan} */
 const plan = hash => ({
-  hash, summary: 'Move b.', warnings: ['It lags.'], knownLoss: 0, failed: null, moves: [{ server: STEP.target }],
+  hash, summary: 'Move b.', warnings: ['It lags.'], knownLoss: 0, failed: null, danger: null, moves: [{ server: STEP.target }],
   stages: [{ pointOfNoReturn: true, steps: [STEP] }],
 });
 
@@ -68,26 +68,21 @@ test('after a lost response the result is unknown, and the same request can be r
   }
 });
 
-test('a forced failover needs the name of the cluster', async () => {
-  const { change, confirmed } = await begin('force-master-failover', []);
+test('a change that the service calls dangerous says why, and needs the name', async () => {
+  const afterwards = { problems: [problem('a', 'failed')], protection: null };
+  const danger = { ...wording('Commits will wait.'), name: 'shop' };
+  const { change, confirmed, shown } = await begin('relocate', [[/plan=1/, { ...plan('one'), danger, afterwards }]]);
+  assert.match(shown(), /Afterwards.*critical.*a is ill.*Commits will wait.*Type shop/);
   await change.confirm({ name: 'shoe' });
   assert.deepEqual(confirmed(), []);
   await change.confirm({ name: 'shop ' });
   assert.equal(confirmed().length, 1);
 });
 
-test('so does every change that stops writes, adds a writer or skips a transaction, and no other', async () => {
-  /** @type {[string, Plan | Job, string, Partial<Action>?][]} */
-  const rows = [
-    ['undo', { ...plan('one'), outageMicroseconds: 500 }, 'shop'], ['undo', plan('one'), ''],
-    ['stop-replica', { ...plan('one'), warnings: ['commits on a:3306 will wait'] }, 'shop'],
-    ['stop-replica', { ...plan('one'), warnings: ['a:3306 will commit alone until a replica can acknowledge'] }, 'shop'],
-    ['set-read-only', { ...plan('one'), outageMicroseconds: -1_000 }, 'shop'], ['set-read-only', plan('one'), ''],
-    ['set-read-only', plan('one'), 'shop', { isCoMaster: true }], ['set-writeable', plan('one'), 'shop'], ['skip-query', plan('one'), 'shop'],
-    ['recover', { ...plan('one'), stages: [{ pointOfNoReturn: true, steps: [{ ...STEP, kind: 'set-writeable' }] }] }, 'shop'],
-    ['rolling-restart', job({ tasks: [{ server: 'a', newMaster: 'b', ended: '' }] }), 'shop'], ['rolling-restart', job({}), ''],
-  ];
-  for (const [kind, preview, name, more] of rows) assert.equal((await begin(kind, [[/plan=1/, preview]], more)).change.nameToType, name, kind);
+test('so does any change if the service is too old to say', async () => {
+  /** @type {[Plan | Job, string][]} */
+  const rows = [[plan('one'), ''], [{ ...plan('one'), danger: undefined }, 'shop'], [job({ danger: null }), ''], [job({}), 'shop']];
+  for (const [preview, name] of rows) assert.equal((await begin('undo', [[/plan=1/, preview]])).change.nameToType, name);
 });
 
 test('a refusal shows its reason, and cannot be confirmed', async () => {

@@ -29,19 +29,13 @@ export const server = (host, master, changes) => ({
 
 /** @param {string} host @param {Partial<Readiness>} [changes] @returns {Readiness} */
 export const readiness = (host, changes) => ({
-  cluster: `${host}:3306`, master: key(host), blockers: [], warnings: [], briefChecks: [],
+  cluster: `${host}:3306`, master: key(host),
   protection: { configured: 'unmanaged', policy: 'unmanaged', state: 'not-protected', acknowledgers: [] },
   statement: {
-    level: 'info', outcome: 'may-lose', summary: ['Not protected.', 'b would take over.'],
+    summary: ['Not protected.', 'b would take over.'],
     lines: [{ kind: 'outcome', text: 'b takes over.' }, { kind: 'warning', text: 'semi-sync is off' }],
   },
   ...changes,
-});
-
-/** @param {string} host @param {string[]} gates */
-export const blocked = (host, gates, outcome = 'blocked') => readiness(host, {
-  blockers: gates.map(gate => ({ gate, why: gate, remedy: '' })),
-  statement: { level: 'warning', outcome, summary: ['No automatic failover.'], lines: gates.map(gate => ({ kind: 'blocker', gate, text: gate })) },
 });
 
 /** @param {Partial<Job>} changes @returns {Job} */
@@ -50,11 +44,16 @@ export const job = changes => ({
   hash: '', warnings: [], lacksCandidate: false, hookOutput: '', tasks: [], ...changes,
 });
 
-/** @param {string} host @param {string} code @param {Partial<Analysis>} [changes] @returns {Finding} */
-export const finding = (host, code, changes) => ({
-  analysis: {
-    AnalyzedInstanceKey: key(host), ClusterDetails: cluster(host), Analysis: code, Description: '', StructureAnalysis: null,
-    IsDowntimed: false, IsActionableRecovery: false, IsMaster: true, ...changes,
-  },
-  evidence: { gate: null, why: '', remedy: '' },
+/** @param {string} text @returns {Wording} */
+export const wording = text => ({ code: 'any', args: [], text });
+
+/** @param {string} name @param {Partial<AdvisedCommand>} [changes] @returns {AdvisedCommand} */
+export const command = (name, changes) => ({ name, server: '', cluster: '', options: {}, line: name, ...changes });
+
+/** @param {string} host @param {string} severity @param {Partial<Problem>} [changes] @returns {Problem} */
+export const problem = (host, severity, changes) => ({
+  ...wording(`${host} is ill.`), severity, servers: [`${host}:3306`], consequences: [], action: null, commands: [], riskyCommand: null, price: null, ...changes,
 });
+
+/** @param {string} host @param {Problem[]} problems @returns {Assessment} */
+export const assessment = (host, ...problems) => ({ cluster: `${host}:3306`, state: problems[0]?.severity ?? 'ok', problems, detached: [] });

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { findingLevel, serverVerdict } from '../../../resources/web/health.js';
+import { serverVerdict } from '../../../resources/web/health.js';
 import { layOut } from '../../../resources/web/lag.js';
 import { buildTree } from '../../../resources/web/tree.js';
-import { blocked, cluster, finding, readiness, seeded, server } from './fixtures.js';
+import { assessment, cluster, command, problem, readiness, seeded, server } from './fixtures.js';
 import { SOURCES, open } from './service.js';
 
 const GREEN = /"class":"[^"]*\bok"/;
@@ -34,8 +34,8 @@ test('a phone that wakes up is stale until it has new data', async () => {
   assert.match(await page.run(), GREEN);
 });
 
-test('nothing is green without a leader, a readiness or any cluster', async () => {
-  for (const changes of [{ health: { ...SOURCES.health, ActiveNode: null } }, { 'v2/readiness': [] }, { 'clusters-info': [] }]) {
+test('nothing is green without a leader, an assessment or any cluster', async () => {
+  for (const changes of [{ health: { ...SOURCES.health, ActiveNode: null } }, { 'v2/assessments': [] }, { 'clusters-info': [] }]) {
     for (const path of ['clusters', 'clusters-analysis']) assert.doesNotMatch(await open(path, changes).run(), GREEN);
   }
 });
@@ -51,9 +51,9 @@ test('a stale statement is not shown', async () => {
   assert.doesNotMatch(page.render(), /takes over/);
 });
 
-test('a group needs no readiness; that of an inner tree counts', async () => {
+test('a group needs no readiness; that of an inner tree is shown', async () => {
   assert.match(await open('clusters', { 'v2/readiness': [], 'masters': [server('a', '', { ReplicationGroupName: 'g' })] }).run(), GREEN);
-  const inner = { 'v2/readiness': [readiness('a'), blocked('b', ['no-candidate'])], 'instance/b/3306': server('b', 'a') };
+  const inner = { 'v2/readiness': [readiness('a'), readiness('b', { statement: { summary: ['No automatic failover.'], lines: [] } })], 'instance/b/3306': server('b', 'a') };
   assert.match(await open('clusters', inner).run(), /No automatic failover/);
 });
 
@@ -64,9 +64,9 @@ test('a backend that hangs does not hold up the topology', async () => {
 test('the worst cluster is first', async () => {
   const shown = await open('clusters', {
     'clusters-info': [...'abcde'].map(cluster),
-    'v2/readiness': [readiness('a'), blocked('c', ['no-candidate'])],
-    'problems': [server('x', 'd', { IsLastCheckValid: false })],
-    'v2/findings': [finding('e', 'DeadMaster')],
+    'v2/assessments': [
+      assessment('a'), assessment('c', problem('c', 'warning')), assessment('d', problem('d', 'not-ready')), assessment('e', problem('e', 'failed')),
+    ],
   }).run();
   assert.deepEqual(shown.match(/(?<=cluster\/)\w/g), [...'edcba']);
 });
@@ -84,22 +84,14 @@ test('an old master is shown with its cluster, which is not OK until it has rejo
   const after = {
     'clusters-info': [cluster('a'), cluster('old')], 'downtimed': [old], 'instance/old/3306': old,
     'v2/old-masters': [{ key: old.Key, cluster: 'a:3306' }],
+    'v2/assessments': [
+      { ...assessment('a', problem('old', 'warning', { commands: [command('rejoin', { server: 'old:3306' })] })), detached: [{ server: 'old:3306' }] },
+    ],
   };
   assert.match(await open('cluster/old:3306', after).run(), /old:3306 was replaced by a:3306.*b:3306.*old:3306.*Rejoin/);
   const list = await open('clusters', after).run();
   assert.deepEqual(list.match(/(?<=cluster\/)\w+/g), ['a']);
   assert.doesNotMatch(list, GREEN);
-});
-
-test('a cluster whose master is dead offers the failover, unless one is running', async () => {
-  /** @param {string} gate */
-  function shown(gate) {
-    const dead = finding('a', 'DeadMaster', { IsActionableRecovery: true });
-    dead.evidence.gate = { gate, why: '', remedy: '' };
-    return open('cluster/a:3306', { 'v2/findings': [dead] }).run();
-  }
-  assert.doesNotMatch(await shown('recovery-in-progress'), /"Recover"/);
-  assert.match(await shown('filtered-out'), /"Recover".*"Force failover"/);
 });
 
 test('a read-only user gets no control, and stale data disable all', async () => {
@@ -110,15 +102,15 @@ test('a read-only user gets no control, and stale data disable all', async () =>
   assert.doesNotMatch(await page.run(), /"aria-disabled":"false"|data-move/);
 });
 
-test('each state of a server has its level', () => {
-  /** @type {[Partial<Instance>, Level][]} */
+test('a server has the severity of its problem, and is never green with a fault', () => {
+  /** @type {[Partial<Instance>, string, Level][]} */
   const rows = [
-    [{}, 'ok'], [{ IsLastCheckValid: false }, 'critical'], [{ IsRecentlyChecked: false }, 'unknown'],
-    [{ ReplicationSQLThreadState: 0 }, 'critical'], [{ ReplicationIOThreadState: 0 }, 'critical'], [{ ReplicationIOThreadState: 2 }, 'warning'],
-    [{ Problems: ['of_a_later_version'] }, 'warning'], [{ IsDowntimed: true, IsLastCheckValid: false }, 'info'],
-    [{ IsDowntimed: true, DowntimeReason: 'lost-in-recovery' }, 'warning'],
+    [{}, '', 'ok'], [{}, 'failed', 'critical'], [{ ReplicationSQLThreadState: 0 }, 'warning', 'warning'], [{ ReplicationIOThreadState: 2 }, '', 'unknown'],
+    [{ Problems: ['replication_lag'] }, '', 'ok'], [{ IsDowntimed: true, IsLastCheckValid: false }, '', 'info'], [{ IsDowntimed: true }, 'failed', 'critical'],
   ];
-  assert.deepEqual(rows.map(([changes]) => [changes, serverVerdict(server('b', 'a', changes), true).level]), rows);
+  for (const [changes, severity, level] of rows) {
+    assert.equal(serverVerdict(server('b', 'a', changes), true, [problem(severity ? 'b' : 'a', severity || 'failed')]).level, level);
+  }
 });
 
 test('the last known state of an unreachable server is not shown', async () => {
@@ -126,10 +118,9 @@ test('the last known state of an unreachable server is not shown', async () => {
   assert.doesNotMatch(await open('cluster/a:3306', { 'cluster/a:3306': servers }).run(), /"writable"|Lag:/);
 });
 
-test('the statement is that of the service, with every blocker and warning', async () => {
+test('the statement is that of the service', async () => {
   assert.match(await open('clusters').run(), /Not protected. b would take over./);
-  assert.match(await open('cluster/a:3306').run(), /b takes over.*Warning: semi-sync is off/);
-  assert.match(await open('clusters-analysis', { 'v2/readiness': [blocked('a', ['paused', 'filtered-out'])] }).run(), /Blocker: paused.*Blocker: filtered-out/);
+  assert.match(await open('cluster/a:3306').run(), /b takes over/);
   assert.match(await open('clusters', { 'v2/readiness': [readiness('a', { statement: undefined })] }).run(), /Readiness unknown/);
 });
 
@@ -162,7 +153,7 @@ test('cards leave out a domain that all servers have, but no part of an IP addre
 });
 
 test('health does not change the order of a tree', () => {
-  const [root] = buildTree([server('a', ''), server('db10', 'a', { IsLastCheckValid: false }), server('db9', 'a')]);
+  const [root] = buildTree([server('a', ''), server('db10', 'a', { IsLastCheckValid: false }), server('db9', 'a')], [problem('db10', 'failed')]);
   assert.deepEqual([root.level, ...root.children.map(one => one.name)], ['critical', 'db9:3306', 'db10:3306']);
 });
 
@@ -171,11 +162,6 @@ test('curves share round axes, end now, and have gaps', () => {
   assert.deepEqual(lags.map(one => one.seconds), [0, 5, 10, 15, 20]);
   assert.deepEqual(times.map(one => [one.time / 60_000, one.x]), [[10, 90], [8, 70], [6, 50], [4, 30], [2, 10]]);
   assert.deepEqual(paths, ['M80 100L85 100L90 15M95 50L100 50', 'M95 75L100 75']);
-});
-
-test('downtime does not excuse a split brain', () => {
-  const levels = ['DeadMaster', 'TwoWriteableMasters'].map(code => findingLevel(finding('a', code, { IsDowntimed: true })));
-  assert.deepEqual(levels, ['info', 'critical']);
 });
 
 test('a tree has each server once, below its master, despite loops and orphans', () => {

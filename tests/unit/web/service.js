@@ -4,12 +4,11 @@ import { setImmediate } from 'node:timers/promises';
 import { Poller, STALE_AFTER_MS } from '../../../resources/web/api.js';
 import { renderPage } from '../../../resources/web/page.js';
 import { parseRoute } from '../../../resources/web/routes.js';
-import { cluster, readiness, server } from './fixtures.js';
+import { assessment, cluster, readiness, server } from './fixtures.js';
 
 export const SOURCES = {
   'health': { Hostname: 'node', IsActiveNode: true, ActiveNode: { Hostname: 'node' }, RaftLeader: '' },
-  'clusters-info': [cluster('a')], 'problems': [], 'downtimed': [], 'v2/findings': [], 'v2/readiness': [readiness('a')],
-  'v2/failover-pauses': [], 'v2/jobs': [],
+  'clusters-info': [cluster('a')], 'downtimed': [], 'v2/assessments': [assessment('a')], 'v2/readiness': [readiness('a')],
 };
 
 /**
@@ -21,7 +20,7 @@ export function open(path, changes) {
   const responses = { ...SOURCES, 'v2/caller': { mayWrite: true, node: {} }, 'cluster/a:3306': [server('a', ''), server('b', 'a')], ...changes };
   let now = 1_000_000;
   const poller = new Poller(async whole => {
-    const asked = whole.replace(/\?(summary|lag)=1/, '');
+    const asked = whole.replace(/\?(summary|lag|cached)=1/, '');
     if (responses[asked] instanceof Error) throw responses[asked];
     return { value: await responses[asked] ?? [], size: 0 };
   }, () => {}, () => now);

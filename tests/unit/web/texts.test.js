@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import test from 'node:test';
 import { runInNewContext } from 'node:vm';
-import { chooseLanguage, parseTime, phraseText, serviceText, setLanguage, stepText, t } from '../../../resources/web/i18n.js';
+import { chooseLanguage, parseTime, phraseText, serviceText, setLanguage, stepText, t, wordingText } from '../../../resources/web/i18n.js';
 import { actionPath } from '../../../resources/web/operations.js';
 import { parseRoute, path } from '../../../resources/web/routes.js';
 import { seeded } from './fixtures.js';
@@ -68,6 +68,8 @@ test('every phrase, structure warning and sentence of the service is translated'
       assert.match(text, CHINESE);
       for (const place of english.match(/%\d/g) ?? []) assert.ok(text.includes(`db${place[1]}:3306`), text);
     }
+    const why = 'the durability policy lossless allows no failover without proof that nothing is lost: a:1 commits alone, because no replica could acknowledge';
+    assert.doesNotMatch(wordingText({ code: 'recovery-blocked', args: [why], text: why }), /[a-z] [a-z]/);
     const unknown = 'The moon is in the way; so is\nthe sun. Wait.';
     assert.equal(phraseText([{ code: 'later', args: [] }], unknown), unknown);
   }
