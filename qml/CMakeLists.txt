@@ -36,7 +36,8 @@ set(files
   components/plan/LossRow.qml components/plan/PlanTrial.qml
   components/shell/Notices.qml components/inspector/JobsPart.qml components/inspector/PoolsPart.qml components/shell/WindowButton.qml
   components/dialogs/AbortDialog.qml components/dialogs/BrakeDialog.qml components/dialogs/JobDialog.qml components/dialogs/PauseDialog.qml
-  controls/BannerRow.qml components/shell/Banners.qml components/cluster/ClusterStatement.qml components/cluster/StatementLine.qml
+  components/cluster/AdviceButton.qml components/cluster/NextStep.qml components/shell/VerdictBanner.qml components/plan/PlanAfterwards.qml
+  components/topology/PlannedLinks.qml controls/BannerRow.qml components/shell/Banners.qml components/cluster/ClusterStatement.qml components/cluster/StatementLine.qml
   components/inspector/JobButtons.qml components/inspector/JobDetails.qml
   pages/AuditPage.qml pages/JobsPage.qml pages/NodesPage.qml pages/ProblemsPage.qml pages/TimeTravelView.qml
   pages/ClusterInspector.qml pages/ClustersPage.qml pages/ConnectPage.qml pages/FleetInspector.qml

@@ -404,6 +404,10 @@
     <context>
         <name>ClusterInspector</name>
         <message>
+            <source>Switchover…</source>
+            <translation>计划内切换…</translation>
+        </message>
+        <message>
             <source>%1, at worst %2</source>
             <translation>%1，最长 %2</translation>
         </message>
@@ -2143,6 +2147,10 @@
     <context>
         <name>PlanChecks</name>
         <message>
+            <source>Other methods</source>
+            <translation>其他方式</translation>
+        </message>
+        <message>
             <source>Checks</source>
             <translation>检查</translation>
         </message>
@@ -2320,6 +2328,10 @@
     </context>
     <context>
         <name>Plans</name>
+        <message>
+            <source>Type %1 to confirm.</source>
+            <translation>输入 %1 以确认。</translation>
+        </message>
         <message>
             <source>Fence the cluster</source>
             <translation>隔离集群</translation>
@@ -3154,6 +3166,10 @@
     </context>
     <context>
         <name>ServerActions</name>
+        <message>
+            <source>Downtime until tomorrow…</source>
+            <translation>维护窗口至明天…</translation>
+        </message>
         <message numerus="yes">
             <source>%n server(s) selected</source>
             <translation>
@@ -3175,10 +3191,6 @@
         <message>
             <source>Or right-click a server</source>
             <translation>也可以在服务器上点击鼠标右键</translation>
-        </message>
-        <message>
-            <source>Until tomorrow…</source>
-            <translation>到明天…</translation>
         </message>
         <message>
             <source>Downtime until 9:00 tomorrow, with your last reason</source>
@@ -3418,6 +3430,18 @@
     </context>
     <context>
         <name>Statements</name>
+        <message>
+            <source>Warning</source>
+            <translation>警告</translation>
+        </message>
+        <message>
+            <source>Not ready</source>
+            <translation>未就绪</translation>
+        </message>
+        <message>
+            <source>Failed</source>
+            <translation>失败</translation>
+        </message>
         <message>
             <source>Blocker: %1.</source>
             <translation>阻止原因：%1。</translation>
@@ -3737,6 +3761,10 @@
     </context>
     <context>
         <name>Words</name>
+        <message>
+            <source>has not rejoined</source>
+            <translation>尚未重新加入</translation>
+        </message>
         <message>
             <source>master</source>
             <translation>主库</translation>
@@ -4156,6 +4184,78 @@
         <message>
             <source>Not protected</source>
             <translation>未受保护</translation>
+        </message>
+    </context>
+    <context>
+        <name>AdviceButton</name>
+        <message>
+            <source>Reattach</source>
+            <translation>重新连接复制源</translation>
+        </message>
+        <message>
+            <source>Start replication</source>
+            <translation>启动复制</translation>
+        </message>
+        <message>
+            <source>Resume the job</source>
+            <translation>继续任务</translation>
+        </message>
+        <message>
+            <source>Resume failover</source>
+            <translation>恢复故障切换</translation>
+        </message>
+        <message>
+            <source>Release the brake</source>
+            <translation>解除熔断</translation>
+        </message>
+        <message>
+            <source>Fail over and accept the loss</source>
+            <translation>故障切换并接受数据丢失</translation>
+        </message>
+        <message>
+            <source>Fail over</source>
+            <translation>故障切换</translation>
+        </message>
+        <message>
+            <source>End maintenance</source>
+            <translation>结束维护锁定</translation>
+        </message>
+        <message>
+            <source>End downtime</source>
+            <translation>结束维护窗口</translation>
+        </message>
+        <message>
+            <source>Enable failover</source>
+            <translation>启用故障切换</translation>
+        </message>
+        <message>
+            <source>Acknowledge</source>
+            <translation>确认</translation>
+        </message>
+    </context>
+    <context>
+        <name>NextStep</name>
+        <message>
+            <source>Next: %1</source>
+            <translation>下一步：%1</translation>
+        </message>
+    </context>
+    <context>
+        <name>PlanAfterwards</name>
+        <message>
+            <source>Baton expects no new problem.</source>
+            <translation>Baton 预计不会出现新问题。</translation>
+        </message>
+        <message>
+            <source>Afterwards</source>
+            <translation>变更之后</translation>
+        </message>
+    </context>
+    <context>
+        <name>VerdictBanner</name>
+        <message>
+            <source>Show</source>
+            <translation>查看</translation>
         </message>
     </context>
 </TS>

@@ -404,6 +404,10 @@
     <context>
         <name>ClusterInspector</name>
         <message>
+            <source>Switchover…</source>
+            <translation>計畫性切換…</translation>
+        </message>
+        <message>
             <source>%1, at worst %2</source>
             <translation>%1，最長 %2</translation>
         </message>
@@ -2143,6 +2147,10 @@
     <context>
         <name>PlanChecks</name>
         <message>
+            <source>Other methods</source>
+            <translation>其他方式</translation>
+        </message>
+        <message>
             <source>Checks</source>
             <translation>檢查</translation>
         </message>
@@ -2320,6 +2328,10 @@
     </context>
     <context>
         <name>Plans</name>
+        <message>
+            <source>Type %1 to confirm.</source>
+            <translation>輸入 %1 以確認。</translation>
+        </message>
         <message>
             <source>Fence the cluster</source>
             <translation>隔離叢集</translation>
@@ -3154,6 +3166,10 @@
     </context>
     <context>
         <name>ServerActions</name>
+        <message>
+            <source>Downtime until tomorrow…</source>
+            <translation>維護時段至明天…</translation>
+        </message>
         <message numerus="yes">
             <source>%n server(s) selected</source>
             <translation>
@@ -3175,10 +3191,6 @@
         <message>
             <source>Or right-click a server</source>
             <translation>也可以在伺服器上按滑鼠右鍵</translation>
-        </message>
-        <message>
-            <source>Until tomorrow…</source>
-            <translation>到明天…</translation>
         </message>
         <message>
             <source>Downtime until 9:00 tomorrow, with your last reason</source>
@@ -3418,6 +3430,18 @@
     </context>
     <context>
         <name>Statements</name>
+        <message>
+            <source>Warning</source>
+            <translation>警告</translation>
+        </message>
+        <message>
+            <source>Not ready</source>
+            <translation>未就緒</translation>
+        </message>
+        <message>
+            <source>Failed</source>
+            <translation>失敗</translation>
+        </message>
         <message>
             <source>Blocker: %1.</source>
             <translation>阻止原因：%1。</translation>
@@ -3737,6 +3761,10 @@
     </context>
     <context>
         <name>Words</name>
+        <message>
+            <source>has not rejoined</source>
+            <translation>尚未重新加入</translation>
+        </message>
         <message>
             <source>master</source>
             <translation>主節點</translation>
@@ -4156,6 +4184,78 @@
         <message>
             <source>Not protected</source>
             <translation>未受保護</translation>
+        </message>
+    </context>
+    <context>
+        <name>AdviceButton</name>
+        <message>
+            <source>Reattach</source>
+            <translation>重新連接複寫來源</translation>
+        </message>
+        <message>
+            <source>Start replication</source>
+            <translation>啟動複寫</translation>
+        </message>
+        <message>
+            <source>Resume the job</source>
+            <translation>繼續工作</translation>
+        </message>
+        <message>
+            <source>Resume failover</source>
+            <translation>恢復容錯移轉</translation>
+        </message>
+        <message>
+            <source>Release the brake</source>
+            <translation>解除熔斷</translation>
+        </message>
+        <message>
+            <source>Fail over and accept the loss</source>
+            <translation>容錯移轉並接受資料遺失</translation>
+        </message>
+        <message>
+            <source>Fail over</source>
+            <translation>容錯移轉</translation>
+        </message>
+        <message>
+            <source>End maintenance</source>
+            <translation>結束維護鎖定</translation>
+        </message>
+        <message>
+            <source>End downtime</source>
+            <translation>結束維護時段</translation>
+        </message>
+        <message>
+            <source>Enable failover</source>
+            <translation>啟用容錯移轉</translation>
+        </message>
+        <message>
+            <source>Acknowledge</source>
+            <translation>確認</translation>
+        </message>
+    </context>
+    <context>
+        <name>NextStep</name>
+        <message>
+            <source>Next: %1</source>
+            <translation>下一步：%1</translation>
+        </message>
+    </context>
+    <context>
+        <name>PlanAfterwards</name>
+        <message>
+            <source>Baton expects no new problem.</source>
+            <translation>Baton 預計不會出現新問題。</translation>
+        </message>
+        <message>
+            <source>Afterwards</source>
+            <translation>變更之後</translation>
+        </message>
+    </context>
+    <context>
+        <name>VerdictBanner</name>
+        <message>
+            <source>Show</source>
+            <translation>檢視</translation>
         </message>
     </context>
 </TS>

@@ -147,7 +147,8 @@ QByteArray DemoMessages::clusterJson(const DemoFleet &fleet, const DemoFleet::Gr
 }
 
 QByteArray DemoMessages::snapshot(const DemoFleet &fleet, const QList<QJsonObject> &findings,
-                                  const QList<QJsonObject> &recoveries, const QList<QJsonObject> &readiness)
+                                  const QList<QJsonObject> &recoveries, const QList<QJsonObject> &readiness,
+                                  const QJsonArray &assessments)
 {
     QList<QByteArray> servers, clusters, problems, records, answers;
     for (const Server &server : fleet.servers)
@@ -172,7 +173,10 @@ QByteArray DemoMessages::snapshot(const DemoFleet &fleet, const QList<QJsonObjec
     return numbered(QStringLiteral("snapshot"),
                     "\"instances\":" + listOf(servers) + ",\"clusters\":" + listOf(clusters)
                         + ",\"findings\":" + listOf(problems) + ",\"recoveries\":" + listOf(records)
-                        + ",\"readiness\":" + listOf(answers) + ",\"node\":" + compact(node));
+                        + ",\"readiness\":" + listOf(answers) + ",\"node\":" + compact(node)
+                        + (assessments.isEmpty()
+                               ? QByteArray()
+                               : ",\"assessments\":" + QJsonDocument(assessments).toJson(QJsonDocument::Compact)));
 }
 
 QByteArray DemoMessages::instanceChanged(const Server &server)

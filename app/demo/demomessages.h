@@ -20,7 +20,8 @@ public:
 
     QByteArray hello() const;
     QByteArray snapshot(const DemoFleet &fleet, const QList<QJsonObject> &findings,
-                        const QList<QJsonObject> &recoveries, const QList<QJsonObject> &readiness = {});
+                        const QList<QJsonObject> &recoveries, const QList<QJsonObject> &readiness = {},
+                        const QJsonArray &assessments = {});
     QByteArray instanceChanged(const Server &server);
     QByteArray clusterChanged(const DemoFleet &fleet, const DemoFleet::Group &group);
     /// A cluster that has only what is left of it.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/demo/demofleet.h"
+#include "model/assessment/assessment.h"
 #include "model/planning/plan/plan.h"
 
 #include <QJsonArray>
@@ -19,5 +20,9 @@ QList<QJsonObject> demoReadiness(const DemoFleet &fleet, Mono now);
 
 /// What the service would plan for an operation, given as the parts of its path; `last` is what `undo` takes back.
 Result<Plan> demoPlan(const DemoFleet &fleet, const QStringList &operation, const Plan &last);
+
+/// `running`: the failover that is being played; otherwise an empty plan.
+QList<Assessment> demoAssessments(const DemoFleet &fleet, const Plan &running, Mono now);
+QJsonObject demoPreview(const DemoFleet &fleet, const Plan &plan, Mono now);
 
 } // namespace baton

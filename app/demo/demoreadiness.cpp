@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/demo/demomessages.h"
 #include "app/demo/demomoves.h"
+#include "model/assessment/assess.h"
+#include "model/assessment/preview.h"
 #include "model/durability/serverrecord.h"
 #include "model/readiness/clusterstatement.h"
 
@@ -17,9 +19,10 @@ static DemoFleet withDurabilityRecords(DemoFleet fleet)
         const QString gtids = master.instance.version.isMariaDb()
             ? QStringLiteral("0-1-100")
             : master.instance.serverUuid + QStringLiteral(":1-100");
-        DurabilityRecord record{.phase = DurabilityPhase::Protected};
+        DurabilityRecord record{.phase = DurabilityPhase::Protected, .confirmed = master.observation.lastSeenWall};
         for (Server &server : fleet.servers) {
             Instance &instance = server.instance;
+            instance.startedAt = 1;
             if (server.clusterName == group.name)
                 instance.gtidExecuted = instance.replication.retrievedGtid = gtids;
             if (instance.replication.master == master.key() && instance.semiSync.replicaEnabled)
@@ -31,6 +34,37 @@ static DemoFleet withDurabilityRecords(DemoFleet fleet)
     return fleet;
 }
 
+static Policy demoPolicy(const DemoFleet &fleet)
+{
+    Policy policy;
+    for (const DemoFleet::Group &group : fleet.groups) {
+        if (group.recovers)
+            policy.recoverMasterFilters << QStringLiteral("alias=") + group.alias;
+    }
+    return policy;
+}
+
+QList<Assessment> demoAssessments(const DemoFleet &fleet, const Plan &running, Mono now)
+{
+    const Policy policy = demoPolicy(fleet);
+    FleetSnapshot snapshot = demoSnapshot(withDurabilityRecords(fleet));
+    snapshot.clusters.removeIf([](const auto &one) { return one.value()->servers.isEmpty(); });
+    QList<Assessment> all;
+    for (const Explanation &told :
+         explainFleet(fleetFactsOf(std::make_shared<const FleetSnapshot>(snapshot), policy, now))) {
+        OpenItems items;
+        if (told.cluster->find(running.oldMaster) || told.cluster->find(running.successor))
+            items.plans.append({running});
+        all << assess(told, items);
+    }
+    return all;
+}
+
+QJsonObject demoPreview(const DemoFleet &fleet, const Plan &plan, Mono now)
+{
+    return previewJson(plan, demoSnapshot(withDurabilityRecords(fleet)), demoPolicy(fleet), now);
+}
+
 QList<QJsonObject> demoReadiness(const DemoFleet &fleet, Mono now)
 {
     const auto milliseconds = [](Duration duration) {
@@ -39,11 +73,8 @@ QList<QJsonObject> demoReadiness(const DemoFleet &fleet, Mono now)
     const FleetSnapshot snapshot = demoSnapshot(withDurabilityRecords(fleet));
     QList<QJsonObject> list;
     for (const DemoFleet::Group &group : fleet.groups) {
-        Policy policy;
-        if (group.recovers)
-            policy.recoverMasterFilters << QStringLiteral("*");
         const ClusterPtr cluster = snapshot.clusters.value(group.name);
-        const auto told = cluster ? readinessOf(*cluster, GateContext(), policy, now) : std::nullopt;
+        const auto told = cluster ? readinessOf(*cluster, GateContext(), demoPolicy(fleet), now) : std::nullopt;
         if (!told)
             continue;
         QJsonArray blockers;

@@ -10,6 +10,7 @@ namespace baton {
 namespace {
 
 constexpr qint64 kBreathMs = 1000;
+constexpr qint64 kRecoveryBeginsMs = 1000, kRecoveryEndsMs = 2800; // after the death
 /// Any moment far from "never".
 constexpr Mono kDemoBegin{std::chrono::hours(1000)};
 
@@ -26,10 +27,10 @@ const QList<DemoScript::Scene> &DemoScript::scenes()
         {kDeathMs, &DemoScript::masterDies},
         {kDeathMs + 250, &DemoScript::replicasNotice},
         {kDeathMs + 900, &DemoScript::deathIsProven},
-        {kDeathMs + 1000, &DemoScript::recoveryBegins},
+        {kDeathMs + kRecoveryBeginsMs, &DemoScript::recoveryBegins},
         {kDeathMs + 1400, &DemoScript::successorTakesOver},
         {kDeathMs + 2000, &DemoScript::replicasFollow},
-        {kDeathMs + 2800, &DemoScript::recoveryEnds},
+        {kDeathMs + kRecoveryEndsMs, &DemoScript::recoveryEnds},
         {kReturnMs, &DemoScript::deadOneReturns},
     };
     return kScenes;
@@ -69,11 +70,15 @@ void DemoScript::setTime(qint64 elapsedMs)
 
 QList<QByteArray> DemoScript::opening()
 {
-    return {m_messages.hello(), m_messages.snapshot(m_fleet, m_findings, m_recoveries, demoReadiness(m_fleet, m_now))};
+    m_assessments = assessments();
+    return {
+        m_messages.hello(),
+        m_messages.snapshot(m_fleet, m_findings, m_recoveries, demoReadiness(m_fleet, m_now), toJson(m_assessments))};
 }
 
 QList<QByteArray> DemoScript::advanceTo(qint64 elapsedMs)
 {
+    bool hasNews = !m_out.isEmpty();
     while (m_elapsed < elapsedMs) {
         // The next moment at which something happens: a scene, or a change of lag.
         const qint64 round = m_elapsed - inRound();
@@ -103,12 +108,39 @@ QList<QByteArray> DemoScript::advanceTo(qint64 elapsedMs)
             (this->*scene->play)();
         while (!m_acts.isEmpty() && m_acts.firstKey() <= next)
             m_acts.take(m_acts.firstKey())();
+        hasNews = hasNews || m_out.size() > told;
         if (m_out.size() > told)
             noteTopology(m_wall);
         if (next % kBreathMs == 0)
             breathe();
     }
+    if (hasNews)
+        tellAssessments();
     return std::exchange(m_out, {});
+}
+
+QList<Assessment> DemoScript::assessments() const
+{
+    Plan running;
+    if (inRound() >= kDeathMs + kRecoveryBeginsMs && inRound() < kDeathMs + kRecoveryEndsMs) {
+        running.oldMaster = m_master;
+        running.successor = m_successor;
+        running.stages.append({{}, {{0, StepKind::SetWriteable, m_successor, {}, {}, {}, {}}}});
+    }
+    return m_assesses ? demoAssessments(m_fleet, running, m_now) : QList<Assessment>();
+}
+
+void DemoScript::tellAssessments()
+{
+    const QList<Assessment> before = std::exchange(m_assessments, assessments());
+    for (const Assessment &one : std::as_const(m_assessments)) {
+        if (!before.contains(one))
+            m_out << m_messages.change(text("assessment-changed"), {{text("assessment"), toJson(one)}});
+    }
+    for (const Assessment &one : before) {
+        if (std::ranges::count(m_assessments, one.cluster, &Assessment::cluster) == 0)
+            m_out << m_messages.change(text("assessment-removed"), {{text("cluster"), one.cluster}});
+    }
 }
 
 void DemoScript::killMaster()

@@ -34,6 +34,8 @@ public:
     QJsonValue insight(const QStringList &path, const QString &search) const;
     /// While this is set, a master dies only by killMaster().
     void setWaitsForUser(bool waits) { m_waitsForUser = waits; }
+    /// Without assessments, its feed is that of version 0.10.0. Before opening().
+    void setAssesses(bool assesses) { m_assesses = assesses; }
     /// Lets the master of the stage die next, unless the last death is still being played.
     void killMaster();
     /// The answers of the service's routes for changes by hand.
@@ -42,6 +44,7 @@ public:
         return demoDestinations(m_fleet, key, together);
     }
     Result<Plan> plan(const QStringList &operation) const;
+    QJsonObject preview(const Plan &plan) const { return demoPreview(m_fleet, plan, m_now); }
     /// Begins at once and takes time like a real change; `ended` is called from advanceTo().
     void carryOut(const Plan &plan, std::function<void()> ended);
     /// Sets or removes a mark, as the service's route does; false when `operation` is not one on a server of this fleet.
@@ -78,6 +81,8 @@ private:
     void makeMove(const Move &move);
     void tend(const Plan &plan);
     void tellReadiness();
+    QList<Assessment> assessments() const;
+    void tellAssessments();
     /// `by`: empty for Baton.
     void noteAct(const QString &what, const InstanceKey &server, const QString &summary, const QString &by);
     void noteTopology(Wall at);
@@ -96,7 +101,7 @@ private:
     QList<TopologyChange> m_past;
     qint64 m_elapsed = 0;
     qint64 m_skipped = 0; ///< of the rounds, by killMaster()
-    bool m_waitsForUser = false, m_isKillRequested = false;
+    bool m_assesses = true, m_waitsForUser = false, m_isKillRequested = false;
     Mono m_now;
     Wall m_wall, m_recoveryBegan;
     int m_round = 0;
@@ -104,6 +109,7 @@ private:
     QMultiMap<qint64, std::function<void()>> m_acts; ///< changes that the user asked for, by the time they happen
     QList<Plan> m_done;                              ///< changes that were made and can be undone
     int m_changes = 0;
+    QList<Assessment> m_assessments; ///< as told last
 };
 
 } // namespace baton

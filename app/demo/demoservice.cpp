@@ -73,7 +73,7 @@ void carryOut(DemoScript &script, const QStringList &operation, const QString &h
         return reply.answer(
             409, QStringLiteral("ERROR"),
             QStringLiteral("the topology has changed since the plan was made. Now it would be: %1").arg(plan->summary),
-            toJson(*plan));
+            script.preview(*plan));
     script.carryOut(*plan, [reply = QPointer(&reply), summary = plan->summary] {
         if (reply)
             reply->answer(200, QStringLiteral("OK"), summary);
@@ -105,7 +105,7 @@ QNetworkReply *DemoService::createRequest(Operation operation, const QNetworkReq
     } else if (query.hasQueryItem(QStringLiteral("confirm"))) {
         carryOut(script, parts, query.queryItemValue(QStringLiteral("confirm"), QUrl::FullyDecoded), *reply);
     } else if (const Result<Plan> plan = script.plan(parts); plan.ok()) {
-        reply->answer(200, QStringLiteral("OK"), plan->summary, toJson(*plan));
+        reply->answer(200, QStringLiteral("OK"), plan->summary, script.preview(*plan));
     } else {
         reply->answer(409, QStringLiteral("ERROR"), plan.error().message);
     }

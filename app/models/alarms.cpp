@@ -21,13 +21,19 @@ void Alarms::tellFindings(bool isNews)
     for (const Trouble &trouble : store() ? troublesOf(*store()) : QList<Trouble>()) {
         if (trouble.severity < ui::Severity::Critical)
             continue;
-        standing << trouble.id;
-        if (isNews && !m_standing.contains(trouble.id))
+        // One failure has several problems in turn, of which the first is news.
+        const QString id = trouble.problem.isEmpty()
+            ? trouble.id
+            : trouble.facts.key.toString() + trouble.problem[u"severity"].toString();
+        const bool isKnown = m_standing.contains(id) || standing.contains(id);
+        standing << id;
+        if (isNews && !isKnown)
             alarms << QVariantMap{{QStringLiteral("key"), trouble.facts.key.toString()},
                                   {QStringLiteral("title"), trouble.facts.title},
                                   {QStringLiteral("clusterAlias"), trouble.clusterAlias},
                                   {QStringLiteral("state"), int(trouble.facts.state)},
                                   {QStringLiteral("code"), trouble.code},
+                                  {QStringLiteral("problem"), trouble.problem},
                                   {QStringLiteral("sentence"), trouble.sentence}};
     }
     m_standing = standing;

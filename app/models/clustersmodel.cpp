@@ -56,6 +56,8 @@ static constexpr Role<ClusterSummary> kClusterRoles[] = {
     {"notReplicatingCount", [](const C &c) -> QVariant { return c.notReplicatingCount; }},
     {"laggingCount", [](const C &c) -> QVariant { return c.laggingCount; }},
     {"recovering", [](const C &c) -> QVariant { return c.recovering; }},
+    {"problem", [](const C &c) { return c.problem.isEmpty() ? QVariant::fromValue(nullptr) : QVariant(c.problem); }},
+    {"cause", [](const C &c) { return c.cause.isEmpty() ? QVariant::fromValue(nullptr) : QVariant(c.cause); }},
     {"obstacle", [](const C &c) -> QVariant { return int(c.obstacle); }},
 };
 
@@ -126,6 +128,8 @@ void ClustersModel::showFiltered()
     std::sort(fresh.begin(), fresh.end(), [&](const ClusterSummary &a, const ClusterSummary &b) {
         if (a.severity != b.severity)
             return a.severity > b.severity;
+        if (urgencyOf(a.problem) != urgencyOf(b.problem))
+            return urgencyOf(a.problem) > urgencyOf(b.problem);
         // Clusters with a failing master come before those whose servers merely have problems.
         if ((a.gate == ui::Gate::None) != (b.gate == ui::Gate::None))
             return a.gate != ui::Gate::None;

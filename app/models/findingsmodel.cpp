@@ -43,6 +43,7 @@ static constexpr Role<Trouble> kFindingRoles[] = {
     {"downtimeReason", [](const T &t) -> QVariant { return t.facts.downtimeReason; }},
     {"downtimeEndMs", [](const T &t) { return orNull(t.facts.downtimeEnd); }},
     {"dataCenter", [](const T &t) -> QVariant { return t.facts.dataCenter; }},
+    {"problem", [](const T &t) { return t.problem.isEmpty() ? QVariant::fromValue(nullptr) : QVariant(t.problem); }},
     {"urgency",
      [](const T &t) -> QVariant {
          return QString::fromLatin1(t.isSilenced() ? "silenced" : t.severity == Severity::Critical ? "now" : "later");
@@ -120,7 +121,8 @@ static QList<Trouble> troublesOfServer(const FleetState &state, const Trouble &o
     return troubles;
 }
 
-QList<Trouble> troublesOf(Store &store, const QString &cluster, Downtimed downtimed)
+/// By the findings, which have the gates and the evidence.
+static QList<Trouble> analysedTroubles(Store &store, const QString &cluster, Downtimed downtimed = Downtimed::Omitted)
 {
     const FleetState &state = store.state();
     const QStringList clusters = cluster.isEmpty() ? state.members.keys() : QStringList(cluster);
@@ -138,6 +140,43 @@ QList<Trouble> troublesOf(Store &store, const QString &cluster, Downtimed downti
             return std::tuple(-int(t.severity), t.gate == Gate::None, t.clusterAlias, t.cluster);
         };
         return place(a) != place(b) ? place(a) < place(b) : a.facts.key < b.facts.key;
+    });
+    return troubles;
+}
+
+static QList<Trouble> assessedTroubles(Store &store, const QString &cluster, Downtimed downtimed)
+{
+    const FleetState &state = store.state();
+    const ClusterDigest &digest = store.digest(cluster);
+    QList<Trouble> troubles;
+    QHash<QString, int> seen;
+    for (const QJsonObject &problem : state.problemsOf(cluster)) {
+        const auto key = InstanceKey::fromString(problem[u"servers"][0].toString(digest.summary.masterKey));
+        Trouble trouble = troubleOf(state, digest.facts.value(key.valueOr({})), cluster);
+        trouble.id = QStringList{trouble.id, cluster, problem[u"code"].toString()}.join(u' ');
+        trouble.id += QString::number(seen[trouble.id]++);
+        trouble.severity = severityOf(problem);
+        trouble.problem = problem;
+        troubles << trouble;
+    }
+    for (const ServerFacts &facts : digest.facts) {
+        if (downtimed == Downtimed::Listed && facts.downtimed && facts.severity <= Severity::Notice)
+            troubles << troubleOf(state, facts, cluster);
+    }
+    return troubles;
+}
+
+QList<Trouble> troublesOf(Store &store, const QString &cluster, Downtimed downtimed)
+{
+    if (!store.state().isAssessed)
+        return analysedTroubles(store, cluster, downtimed);
+    QList<Trouble> troubles;
+    for (const QString &name : cluster.isEmpty() ? store.state().members.keys() : QStringList(cluster))
+        troubles << assessedTroubles(store, name, downtimed);
+    std::ranges::stable_sort(troubles, {}, [](const Trouble &one) {
+        const bool isDowntime = one.problem.isEmpty();
+        return std::tuple(isDowntime ? 0 : -urgencyOf(one.problem), one.clusterAlias, one.cluster,
+                          isDowntime ? one.id : QString());
     });
     return troubles;
 }
@@ -204,7 +243,7 @@ QList<Trouble> FindingsModel::silenced() const
     const Silence silence = silenceOf(fleet(), servers);
     QList<Trouble> troubles;
     for (const QString &cluster : silence.clusters) {
-        for (const Trouble &trouble : troublesOf(*store(), cluster)) {
+        for (const Trouble &trouble : analysedTroubles(*store(), cluster)) {
             const bool excused = trouble.codes.isEmpty() ? servers.contains(trouble.facts.key)
                                                          : silence.findings.contains(trouble.facts.key);
             if (excused && trouble.severity > Severity::Notice)
@@ -224,7 +263,9 @@ static bool isUnrecovered(const Trouble &trouble)
 
 QList<Trouble> FindingsModel::shown()
 {
-    QList<Trouble> troubles = m_silencedBy ? silenced() : troublesOf(*store(), m_cluster);
+    QList<Trouble> troubles = m_silencedBy ? silenced()
+        : m_unrecovered                    ? analysedTroubles(*store(), m_cluster)
+                                           : troublesOf(*store(), m_cluster);
     if (!m_server.isEmpty())
         troubles.removeIf([this](const Trouble &trouble) { return trouble.facts.key.toString() != m_server; });
     if (m_unrecovered)

@@ -7,7 +7,7 @@
 
 namespace baton {
 
-/// One problem: a finding, or a problem of a server that no finding names.
+/// One problem of the service's assessment. Without one: a finding, or a problem of a server that no finding names.
 struct Trouble {
     QString id; ///< the server's key and the code
     ServerFacts facts;
@@ -18,6 +18,7 @@ struct Trouble {
     QString gateWhy, gateRemedy;
     QVariantList gateWhySaid, gateRemedySaid; ///< see KnownFinding
     MaybeMs since;
+    QJsonObject problem; ///< of the assessment; empty for a downtime, and with a service that makes none
     bool isSilenced() const { return facts.downtimed && severity <= ui::Severity::Notice; }
     friend bool operator==(const Trouble &, const Trouble &) = default;
 };

@@ -194,7 +194,7 @@ void TopologyModel::update(const QSet<InstanceKey> &servers)
     findWorst();
 }
 
-/// The rows in the order of siblings: by server name, whatever the order of the rows.
+/// The rows in the order of siblings: by data centre and server name, whatever the order of the rows.
 QList<int> TopologyModel::byName() const
 {
     const int count = int(m_rows.size());
@@ -207,6 +207,8 @@ QList<int> TopologyModel::byName() const
     for (const Row &row : m_rows)
         names.push_back(collator.sortKey(row.facts.key.host));
     std::sort(order.begin(), order.end(), [&](int a, int b) {
+        if (m_rows[a].facts.dataCenter != m_rows[b].facts.dataCenter)
+            return m_rows[a].facts.dataCenter < m_rows[b].facts.dataCenter;
         const int byHost = names[size_t(a)].compare(names[size_t(b)]);
         return byHost != 0 ? byHost < 0 : m_rows[a].facts.key < m_rows[b].facts.key;
     });

@@ -84,6 +84,7 @@ void Languages::use(const QString &code)
         return;
     QCoreApplication::removeTranslator(&m_translator);
     m_serviceWords = ServiceWords::forLanguage(code);
+    m_verdicts = ServiceWords::forLanguage(code, QStringLiteral("verdicts.tsv"));
     // English needs a file for its plurals only; without one the texts in the sources are shown.
     if (m_translator.load(QStringLiteral(":/i18n/baton_%1.qm").arg(code)))
         QCoreApplication::installTranslator(&m_translator);

@@ -40,6 +40,8 @@ public:
     /// What the service says about a plan, in the current language.
     Q_INVOKABLE QString said(const QString &english) const { return m_serviceWords.translated(english); }
 
+    /// The text of a code of an assessment, with its placeholders. In English, and for an unknown one, it returns the code.
+    Q_INVOKABLE QString verdict(const QString &code) const { return m_verdicts.translated(code); }
     /// The available language that fits best to those a system prefers (`zh-Hant-TW`, `en-GB`…), in order of preference.
     static QString bestOf(const QStringList &preferred);
 
@@ -51,7 +53,7 @@ private:
     QSettings &m_settings;
     QString m_current;
     QTranslator m_translator;
-    ServiceWords m_serviceWords{{}, {}};
+    ServiceWords m_serviceWords{{}, {}}, m_verdicts{{}, {}};
 };
 
 void giveLanguages(QQmlEngine &engine, Languages &languages);

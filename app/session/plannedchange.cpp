@@ -102,6 +102,17 @@ void PlannedChange::close()
     enter(ChangeState::Idle);
 }
 
+void PlannedChange::send(const QString &parameter, const QString &value, std::chrono::milliseconds patience,
+                         void (PlannedChange::*take)(const ApiAnswer &))
+{
+    QStringList path = m_operation;
+    QList<std::pair<QString, QString>> query{{parameter, value}};
+    if (verb() == u"rejoin" && path.size() == 4) // a destination as host:port is no part of the path
+        query = {{parameter, value}, {QStringLiteral("below"), path.takeLast()}};
+    m_call = apiFor(*this)->ask(ApiMethod::Post, path, [this, take](const ApiAnswer &answer) { (this->*take)(answer); },
+                                {query, patience});
+}
+
 void PlannedChange::preview(const QStringList &operation)
 {
     if (m_state == ChangeState::Running || operation.isEmpty())
@@ -111,8 +122,7 @@ void PlannedChange::preview(const QStringList &operation)
     const ApiClient *api = apiFor(*this);
     if (!api)
         return fail({ApiOutcome::NotReached, {}, {}}, ChangeState::Refused);
-    m_call = api->ask(ApiMethod::Post, m_operation, [this](const ApiAnswer &answer) { takePlan(answer); },
-                      {{{QStringLiteral("plan"), QStringLiteral("1")}}, kPlanningPatience});
+    send(QStringLiteral("plan"), QStringLiteral("1"), kPlanningPatience, &PlannedChange::takePlan);
     enter(ChangeState::Planning);
 }
 
@@ -196,8 +206,7 @@ void PlannedChange::confirm(const QString &typedName)
     m_former = {};
     m_isSent = true;
     m_confirmed << m_plan.hash;
-    m_call = api->ask(ApiMethod::Post, m_operation, [this](const ApiAnswer &answer) { takeEnd(answer); },
-                      {{{QStringLiteral("confirm"), m_plan.hash}}, kRunningPatience});
+    send(QStringLiteral("confirm"), m_plan.hash, kRunningPatience, &PlannedChange::takeEnd);
     enter(ChangeState::Running);
 }
 
@@ -483,6 +492,8 @@ QVariant PlannedChange::obstacle() const
 
 QString PlannedChange::nameToType() const
 {
+    if (!m_plan.danger.isUndefined())
+        return m_plan.danger[u"name"].toString();
     if (destroys())
         return titleOf(fleet(), InstanceKey::fromString(serverKey()).valueOr({}));
     return m_plan.outageMs || replacesMaster() ? fleet().aliasOf(m_plan.cluster) : QString();

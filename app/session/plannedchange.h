@@ -38,6 +38,8 @@ class PlannedChange : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(QStringList warnings READ warnings NOTIFY changed)
     Q_PROPERTY(QString command READ command NOTIFY changed)
     Q_PROPERTY(QString nameToType READ nameToType NOTIFY changed)
+    Q_PROPERTY(QJsonValue danger READ danger NOTIFY changed)
+    Q_PROPERTY(QJsonValue afterwards READ afterwards NOTIFY changed)
     Q_PROPERTY(bool destroys READ destroys NOTIFY changed)
     Q_PROPERTY(QString undoes READ undoes NOTIFY changed)
     Q_PROPERTY(QVariant obstacle READ obstacle NOTIFY changed)
@@ -76,6 +78,8 @@ public:
     QStringList warnings() const { return m_plan.warnings; }
     QString command() const;
     QString nameToType() const;
+    QJsonValue danger() const { return m_plan.danger; }
+    QJsonValue afterwards() const { return m_plan.afterwards; }
     bool destroys() const;
     QString undoes() const { return m_undoes; }
     QVariant obstacle() const;
@@ -122,6 +126,8 @@ private:
     QString keyAt(qsizetype part) const;
     void previewSuccession(const QString &verb, const QString &key);
     void previewOpposite(const QString &key, const QString &verb, const QString &summary);
+    void send(const QString &parameter, const QString &value, std::chrono::milliseconds patience,
+              void (PlannedChange::*take)(const ApiAnswer &));
     void forget();
     void enter(ui::ChangeState::Value state);
     void fail(const ApiAnswer &answer, ui::ChangeState::Value state);

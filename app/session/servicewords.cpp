@@ -66,9 +66,9 @@ ServiceWords::ServiceWords(const QString &table, const QString &language)
                      [](const Row &one, const Row &other) { return one.length > other.length; });
 }
 
-ServiceWords ServiceWords::forLanguage(const QString &code)
+ServiceWords ServiceWords::forLanguage(const QString &code, const QString &table)
 {
-    QFile file(QStringLiteral(":/i18n/service.tsv"));
+    QFile file(QStringLiteral(":/i18n/") + table);
     return file.open(QIODevice::ReadOnly) ? ServiceWords(QString::fromUtf8(file.readAll()), code)
                                           : ServiceWords({}, code);
 }

@@ -16,7 +16,7 @@ public:
     /// Takes the language's column of such a table; translates nothing for a language without a column.
     ServiceWords(const QString &table, const QString &language);
     /// Uses the built-in table.
-    static ServiceWords forLanguage(const QString &code);
+    static ServiceWords forLanguage(const QString &code, const QString &table = QStringLiteral("service.tsv"));
 
     /// Returns the text unchanged when a part of it is not in the table.
     QString translated(const QString &english) const;

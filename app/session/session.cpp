@@ -378,7 +378,9 @@ void Session::refresh(const Changes &changes)
         Q_EMIT nodeChanged();
     int problems = 0;
     Severity::Value worst = Severity::Ok;
-    for (const Trouble &trouble : troublesOf(m_store)) {
+    const QList<Trouble> troubles = troublesOf(m_store);
+    m_worstCluster = troubles.value(0).cluster;
+    for (const Trouble &trouble : troubles) {
         problems += trouble.severity > Severity::Notice;
         worst = std::max(worst, trouble.severity);
     }

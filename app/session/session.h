@@ -47,6 +47,8 @@ class Session final : public QObject, public StoreListener
     Q_PROPERTY(int serverCount READ serverCount NOTIFY countsChanged)
     Q_PROPERTY(int problemCount READ problemCount NOTIFY countsChanged)
     Q_PROPERTY(int worst READ worst NOTIFY countsChanged)
+    Q_PROPERTY(bool assessed READ isAssessed NOTIFY countsChanged)
+    Q_PROPERTY(QString worstCluster MEMBER m_worstCluster NOTIFY countsChanged)
     Q_PROPERTY(int obstacle READ obstacle NOTIFY countsChanged)
 
 public:
@@ -101,6 +103,7 @@ public:
     int serverCount() const { return int(feedState().servers.size()); }
     int problemCount() const { return m_problemCount; }
     int worst() const { return m_worst; }
+    bool isAssessed() const { return m_store.state().isAssessed; }
     int obstacle() const
     {
         return node().recoveriesDisabled ? std::max(ui::Obstacle::SwitchedOff, m_obstacle) : m_obstacle;
@@ -170,6 +173,7 @@ private:
     QTimer m_tick;
     int m_problemCount = 0;
     ui::Severity::Value m_worst = ui::Severity::Ok;
+    QString m_worstCluster;
     ui::Obstacle::Value m_obstacle = ui::Obstacle::None; ///< the worst of a cluster
 };
 

@@ -147,6 +147,21 @@ bool isReadinessOutdated(const ClusterSummary &summary)
     return !saysSo && (summary.recovering || summary.obstacle == Obstacle::Switchover);
 }
 
+void takeAssessment(ClusterSummary &summary, const FleetState &state)
+{
+    const QList<QJsonObject> problems = state.problemsOf(summary.name);
+    summary.problem = problems.value(0);
+    const auto cause = std::ranges::find_if(problems, [&problems](const QJsonObject &one) {
+        return one[u"servers"][0] == problems.first()[u"servers"][0]
+            && (one[u"action"].isObject() || one[u"commands"][0].isObject());
+    });
+    summary.cause = cause == problems.cend() ? summary.problem : *cause;
+    summary.problemCount = int(problems.size());
+    summary.severity = problems.isEmpty() ? Severity::Ok : severityOf(summary.problem);
+    if (summary.obstacle != Obstacle::Switchover)
+        summary.obstacle = state.assessments.contains(summary.name) ? Obstacle::None : Obstacle::NotTold;
+}
+
 } // namespace
 
 ClusterSummary summaryOf(const FleetState &state, const QString &cluster)
@@ -195,6 +210,8 @@ ClusterSummary summaryOf(const FleetState &state, const QString &cluster,
         summary.severity = Severity::Critical;
     if (std::any_of(members.begin(), members.end(), isSilentlyUnhealthy))
         summary.obstacle = std::max(summary.obstacle, Obstacle::Degraded);
+    if (state.isAssessed)
+        takeAssessment(summary, state);
     return summary;
 }
 

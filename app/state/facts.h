@@ -59,6 +59,11 @@ QString titleOf(const FleetState &state, const InstanceKey &key);
 QHash<InstanceKey, int> replicaCounts(const FleetState &state, const QString &cluster);
 
 ui::Severity::Value severityOf(const KnownFinding &finding);
+/// For a problem of an assessment.
+inline ui::Severity::Value severityOf(const QJsonObject &problem)
+{
+    return urgencyOf(problem) > 1 ? ui::Severity::Critical : ui::Severity::Warning;
+}
 
 /// A cluster as its row in the list tells it.
 struct ClusterSummary {
@@ -77,6 +82,8 @@ struct ClusterSummary {
     std::optional<qint64> worstLagSeconds;
     int problemCount = 0, downtimedCount = 0, unreachableCount = 0, notReplicatingCount = 0, laggingCount = 0;
     bool recovering = false;
+    QJsonObject problem; ///< the most urgent one of the assessment
+    QJsonObject cause;   ///< the first one about the same server that has a next step; it may be `problem`
     ui::Obstacle::Value obstacle = ui::Obstacle::None;
 
     friend bool operator==(const ClusterSummary &, const ClusterSummary &) = default;

@@ -108,4 +108,25 @@ void Changes::merge(const Changes &other)
     clusters |= other.clusters;
 }
 
+int urgencyOf(const QJsonObject &problem)
+{
+    const QString severity = problem[u"severity"].toString();
+    return severity == u"failed" ? 3 : severity == u"not-ready" ? 2 : 1;
+}
+
+QList<QJsonObject> FleetState::problemsOf(const QString &cluster) const
+{
+    QList<QJsonObject> problems = assessments.value(cluster).problems;
+    // While its master is being replaced, a cluster is two trees, which have that plan in common.
+    for (const InstanceKey &key : folded.keys(cluster)) {
+        for (const QJsonObject &problem : assessments.value(key.toString()).problems) {
+            if (std::ranges::none_of(problems,
+                                     [&problem](const QJsonObject &one) { return one[u"text"] == problem[u"text"]; }))
+                problems << problem;
+        }
+    }
+    std::ranges::stable_sort(problems, std::greater(), urgencyOf);
+    return problems;
+}
+
 } // namespace baton

@@ -61,6 +61,15 @@ struct KnownReadiness {
     bool operator==(const KnownReadiness &) const = default;
 };
 
+/// The service's verdict on a cluster.
+struct KnownAssessment {
+    QList<QJsonObject> problems; ///< as told, the most urgent first
+    QStringList detached;        ///< servers that belong to the cluster, and are outside its tree
+};
+
+/// 3 for `failed`, 2 for `not-ready`, 1 for the others.
+int urgencyOf(const QJsonObject &problem);
+
 struct KnownWitness {
     QString key;
     ui::Testimony::Value testimony = ui::Testimony::Other;
@@ -154,6 +163,10 @@ struct FleetState {
     QHash<InstanceKey, QString> folded;        ///< servers that are shown with another cluster than the service names
     QHash<QString, KnownCluster> clusters;
     QHash<QString, KnownReadiness> readiness; ///< by cluster; older services tell none
+    /// False for a service of version 0.10.0 or older, and for the past. Only then does the console grade the findings itself.
+    bool isAssessed = false;
+    QHash<QString, KnownAssessment> assessments; ///< by cluster
+    QHash<InstanceKey, int> urgencies;           ///< of the servers that a problem names: the highest urgencyOf()
     QMultiHash<InstanceKey, KnownFinding> findings;
     QList<KnownRecovery> recoveries;  ///< newest first
     QList<KnownOperation> operations; ///< seen since the last snapshot, newest first; at most kMostOperations
@@ -168,6 +181,8 @@ struct FleetState {
     QString clusterOf(const KnownServer &known) const;
     /// The alias, else the name.
     QString aliasOf(const QString &cluster) const;
+    /// The service's problems of the servers that are shown with the cluster, the most urgent first.
+    QList<QJsonObject> problemsOf(const QString &cluster) const;
     /// Whether a running switchover changes this server.
     bool isInSwitchover(const InstanceKey &key) const;
     /// Worst first. Without "no server takes writes" during a switchover, whose remedy would make a second master.

@@ -83,6 +83,8 @@ KnownPlan readPlan(const QJsonValue &json)
     plan.knownLoss = json[u"knownLoss"].toInteger();
     for (const QJsonValue &warning : json[u"warnings"].toArray())
         plan.warnings << warning.toString();
+    plan.afterwards = json[u"afterwards"];
+    plan.danger = json[u"danger"];
     plan.moves = !json[u"moves"].toArray().isEmpty();
     for (const QJsonValue &stage : json[u"stages"].toArray())
         plan.stages << readStage(stage);

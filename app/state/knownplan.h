@@ -58,6 +58,8 @@ struct KnownPlan {
     QStringList warnings;
     bool moves = false; ///< a server gets another master, which can be undone
     QList<PlannedStage> stages;
+    QJsonValue afterwards,
+        danger = QJsonValue::Undefined; ///< of a preview, as told; a service of version 0.10.0 tells neither
 
     QList<PlannedStep> steps() const;
 };

@@ -39,7 +39,9 @@ ServerState::Value replicationState(const KnownServer &known)
         return ServerState::NotReplicating;
     if (link.ioThread == ThreadState::Other)
         return ServerState::Connecting;
-    return known.problems.contains(Problem::ReplicationLag) ? ServerState::Lagging : ServerState::Ok;
+    // The service also reports that problem for a delayed replica that has nothing to apply.
+    const bool isOnlyDelayed = link.sqlDelay > 0 && lagBeyondDelay(instance) == 0;
+    return known.problems.contains(Problem::ReplicationLag) && !isOnlyDelayed ? ServerState::Lagging : ServerState::Ok;
 }
 
 ServerRole::Value roleOf(const FleetState &state, const KnownServer &known, int replicas)
@@ -86,6 +88,15 @@ Severity::Value severityOf(const ServerFacts &facts)
     if (facts.lostInRecovery && (facts.state != ServerState::Ok || facts.role == ServerRole::Orphan))
         return Severity::Warning;
     return facts.downtimed ? std::min(severity, Severity::Notice) : severity;
+}
+
+/// A server that works does not look broken only because it could not be replaced.
+Severity::Value assessedSeverity(const ServerFacts &facts, int urgency)
+{
+    const bool works = facts.state == ServerState::Ok;
+    if (urgency == 0)
+        return works ? Severity::Ok : Severity::Notice;
+    return urgency > (works ? 2 : 1) ? Severity::Critical : Severity::Warning;
 }
 
 void readError(ServerFacts &facts, const KnownServer &known)
@@ -214,7 +225,7 @@ ServerFacts factsOf(const FleetState &state, const KnownServer &known, int repli
         facts.lagSeconds.reset(); // the last known lag would look current
     if (known.problems.contains(Problem::OfflineMode))
         facts.state = std::max(facts.state, ServerState::Offline);
-    facts.severity = severityOf(facts);
+    facts.severity = state.isAssessed ? assessedSeverity(facts, state.urgencies.value(facts.key)) : severityOf(facts);
     return facts;
 }
 

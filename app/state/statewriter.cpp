@@ -95,6 +95,14 @@ void StateWriter::fold()
                 foldIn(*server);
         }
     }
+    for (const auto &[cluster, assessment] : std::as_const(m_state.assessments).asKeyValueRange()) {
+        for (const QString &name : assessment.detached) {
+            const KnownServerPtr server = m_state.find(name);
+            if (server && server->server.clusterName != cluster && m_state.clusters.contains(cluster)
+                && !folded.contains(server->key()))
+                folded.insert(server->key(), cluster);
+        }
+    }
     if (folded == m_state.folded)
         return;
     const QHash<InstanceKey, QString> before = std::exchange(m_state.folded, folded);
@@ -161,6 +169,35 @@ KnownRecovery &StateWriter::begun(const QString &uid)
     return m_state.recoveries.front();
 }
 
+void StateWriter::putAssessment(const QJsonValue &json)
+{
+    KnownAssessment known;
+    for (const QJsonValue problem : json[u"problems"].toArray())
+        known.problems << problem.toObject();
+    for (const QJsonValue one : json[u"detached"].toArray())
+        known.detached << one[u"server"].toString();
+    m_state.isAssessed = true;
+    m_state.assessments.insert(json[u"cluster"].toString(), known);
+}
+
+void StateWriter::rankServers()
+{
+    const QHash<InstanceKey, int> before = std::exchange(m_state.urgencies, {});
+    for (const KnownAssessment &assessment : std::as_const(m_state.assessments)) {
+        for (const QJsonObject &problem : assessment.problems) {
+            for (const QJsonValue name : problem[u"servers"].toArray()) {
+                int &urgency = m_state.urgencies[InstanceKey::fromString(name.toString()).valueOr({})];
+                urgency = std::max(urgency, urgencyOf(problem));
+            }
+        }
+    }
+    for (const InstanceKey &key : before.keys() + m_state.urgencies.keys()) {
+        if (const KnownServerPtr server = m_state.find(key);
+            server && before.value(key) != m_state.urgencies.value(key))
+            put(std::make_shared<const KnownServer>(*server)); // a new pointer, so that its facts are computed again
+    }
+}
+
 Changes StateWriter::takeSnapshot(const QJsonObject &message)
 {
     const QDateTime at = QDateTime::fromString(message[u"at"].toString(), Qt::ISODateWithMs);
@@ -187,6 +224,10 @@ Changes StateWriter::takeSnapshot(const QJsonObject &message)
         putFindings(item.toObject());
     for (const QJsonValue item : message[u"recoveries"].toArray())
         m_state.recoveries << m_reader.dossier(item.toObject());
+    m_state.isAssessed = message[u"assessments"].isArray();
+    for (const QJsonValue item : message[u"assessments"].toArray())
+        putAssessment(item);
+    rankServers();
     m_state.node = m_reader.node(message[u"node"].toObject());
     fold();
     Changes all;
@@ -382,6 +423,14 @@ std::optional<Changes> StateWriter::takeChange(const QJsonObject &message)
         const QJsonObject json = message[u"readiness"].toObject();
         m_state.readiness.insert(json[u"cluster"].toString(), m_reader.readiness(json));
         m_changes.clusters << json[u"cluster"].toString();
+    } else if (kind.startsWith(u"assessment-")) {
+        const QString cluster = message[u"assessment"][u"cluster"].toString(message[u"cluster"].toString());
+        m_state.assessments.remove(cluster);
+        if (kind == u"assessment-changed")
+            putAssessment(message[u"assessment"]);
+        m_changes.clusters << cluster << m_state.folded.value(InstanceKey::fromString(cluster).valueOr({}));
+        rankServers();
+        fold();
     } else if (kind == u"node-health") {
         m_state.node = m_reader.node(message[u"node"].toObject());
         m_changes.node = true;

@@ -21,6 +21,8 @@ public:
 private:
     void put(const KnownServerPtr &server);
     void fold();
+    void putAssessment(const QJsonValue &json);
+    void rankServers();
     void remove(const InstanceKey &key);
     void leave(const QString &cluster, const InstanceKey &key);
     bool putFindings(const QJsonObject &json);

@@ -12,6 +12,7 @@ Button {
     property bool iconAfter: false
     property bool primary: false
     property bool quiet: false
+    property bool dangerous: false
     property bool on: false ///< the state that it stands for holds now (its panel is open, its choice is selected)
     property bool cuts: false ///< its text is a name, which may be cut off
     property bool small: false
@@ -19,7 +20,7 @@ Button {
     /// Why it cannot be used now: it is grey, and says so. Unlike one that is not `enabled` it gets the focus, and signals its click.
     property string whyNot
 
-    readonly property color ink: !enabled || whyNot !== "" ? Theme.color.muted : primary ? Theme.color.onAccent : Theme.color.text
+    readonly property color ink: !enabled || whyNot !== "" ? Theme.color.muted : primary ? Theme.color.onAccent : dangerous ? Theme.color.critical : Theme.color.text
 
     implicitHeight: small ? 6 * Theme.unit : Theme.row
     implicitWidth: Math.max(implicitHeight, contentItem.implicitWidth + leftPadding + rightPadding)
@@ -62,7 +63,7 @@ Button {
     }
     background: Rectangle {
         radius: Theme.radius
-        color: button.primary ? (button.enabled ? Theme.color.accent : Theme.color.sunken)
+        color: button.primary ? (!button.enabled ? Theme.color.sunken : button.dangerous ? Theme.color.critical : Theme.color.accent)
              : button.whyNot !== "" && !button.quiet ? Theme.color.sunken
              : button.down || button.on ? Theme.color.selected
              : button.hovered ? Theme.color.hover

@@ -42,10 +42,34 @@ Column {
         text: qsTr("Show topology")
         onClicked: Navigation.openCluster(view.cluster)
     }
+    InspectorPart {
+        width: parent.width
+        title: qsTr("Problems")
+        BText {
+            readonly property string obstacle: view.facts === null ? "" : Words.obstacle(view.facts.obstacle)
+            objectName: "clusterVerdict"
+            width: parent.width
+            visible: problems.count === 0
+            text: obstacle !== "" ? obstacle : qsTr("No problems.")
+            color: Theme.color.muted
+            wrapMode: Text.Wrap
+        }
+        ListView {
+            id: problems
+            x: -Theme.gap
+            width: view.width + 2 * Theme.gap
+            height: Math.min(contentHeight, 400) // a cluster may have thousands; only those in view are made
+            clip: true
+            interactive: contentHeight > height
+            model: FindingsModel { cluster: view.cluster }
+            ScrollBar.vertical: VBar {}
+            delegate: FindingRow { width: ListView.view.width }
+        }
+    }
     ClusterStatement { width: parent.width; facts: view.facts }
     GateNote {
         width: parent.width
-        gate: view.facts === null || view.facts.recovering || Statements.has(view.facts.statement, view.facts.gateWhy) ? Gate.None : view.facts.gate
+        gate: Session.assessed || view.facts === null || view.facts.recovering || Statements.has(view.facts.statement, view.facts.gateWhy) ? Gate.None : view.facts.gate
         why: view.facts === null ? "" : Phrases.of(view.facts.gateWhySaid, view.facts.gateWhy)
     }
     InspectorPart {
@@ -71,6 +95,12 @@ Column {
         width: parent.width
         spacing: Theme.gap
         visible: Session.mayWrite
+        BButton {
+            objectName: "switchover"
+            small: true
+            text: qsTr("Switchover…")
+            onClicked: Navigation.act(view.facts?.masterKey ?? "", "graceful-master-takeover-auto", "")
+        }
         BButton { objectName: "rollingRestart"; small: true; text: qsTr("Rolling restart…"); onClicked: Navigation.dialog = "rolling-restart" }
         BButton { objectName: "scheduleSwitchover"; small: true; text: qsTr("Schedule switchover…"); onClicked: Navigation.dialog = "schedule-switchover" }
         BButton {
@@ -82,30 +112,6 @@ Column {
     }
     JobsPart { width: parent.width; jobs: JobsModel { subject: view.cluster; active: view.isWatched } }
     CurvesPart { width: parent.width; curves: history; measure: "lagSeconds"; title: qsTr("Lag over time") }
-    InspectorPart {
-        width: parent.width
-        title: qsTr("Problems")
-        BText {
-            readonly property string obstacle: view.facts === null ? "" : Words.obstacle(view.facts.obstacle)
-            objectName: "clusterVerdict"
-            width: parent.width
-            visible: problems.count === 0
-            text: obstacle !== "" ? obstacle : qsTr("No problems.")
-            color: Theme.color.muted
-            wrapMode: Text.Wrap
-        }
-        ListView {
-            id: problems
-            x: -Theme.gap
-            width: view.width + 2 * Theme.gap
-            height: Math.min(contentHeight, 400) // a cluster may have thousands; only those in view are made
-            clip: true
-            interactive: contentHeight > height
-            model: FindingsModel { cluster: view.cluster }
-            ScrollBar.vertical: VBar {}
-            delegate: FindingRow { width: ListView.view.width }
-        }
-    }
     CheckupPart { width: parent.width; checks: view.readiness?.checks ?? [] }
     InspectorPart {
         width: parent.width

@@ -178,6 +178,8 @@ FocusScope {
                 carries = mover.lift(canvas.keyAt(centroid.pressPosition), (centroid.modifiers & Qt.AltModifier) !== 0)
             else if (carries)
                 mover.drop()
+            if (active && carries) // on a slow machine, this may be the only move before the drop
+                mover.carryTo(centroid.position)
         }
         onTranslationChanged: {
             if (isRefused)
@@ -209,6 +211,7 @@ FocusScope {
         severity: "warning"
         text: qsTr("As of %1").arg(Format.dateTime(canvas.shownMs))
     }
+    PlannedLinks { canvas: canvas; drawing: mover.drawing; change: mover.change; visible: canvas.source === null }
     MoveLayer {
         id: mover
         anchors.fill: parent

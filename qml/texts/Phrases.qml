@@ -20,6 +20,12 @@ QtObject {
         const parts = phrases.map(phrase => text(phrase.code, phrase.args))
         return brief(parts.length === 0 || parts.includes(undefined) ? said(english) : parts.join(Languages.current.startsWith("zh") ? "" : " "))
     }
+    /// A text of an assessment or a preview, translated by its code; empty for none.
+    function verdict(wording) {
+        const words = !wording || Languages.current === "en" ? wording?.code : Languages.verdict(wording.code)
+        return words === wording?.code ? brief(wording?.text ?? "")
+            : words.replace(/%(\d)/g, (place, number) => of(number === "1" ? Array.from(wording.said ?? []) : [], wording.args[number - 1] ?? ""))
+    }
     /// Undefined for a code that is not known.
     function text(code, args) {
         const words = gate(code) ?? remedy(code) ?? evidence(code)

@@ -9,7 +9,7 @@ QtObject {
     /// The change in one sentence.
     function sentence(change) {
         const server = Session.titleOf(change.serverKey)
-        const other = Session.titleOf(change.otherKey)
+        const other = Session.titleOf(change.otherKey || (Array.from(change.candidates ?? []).find(one => one.chosen)?.key ?? ""))
         switch (change.verb) {
         case "relocate": return qsTr("%1 becomes a replica of %2").arg(server).arg(other)
         case "relocate-replicas": return qsTr("The replicas of %1 become replicas of %2").arg(server).arg(other)
@@ -78,6 +78,8 @@ QtObject {
         default: return ""
         }
     }
+    /// What the service says of a dangerous change, and what is to be typed.
+    function question(danger) { return Format.unbroken(Statements.joined([Phrases.verdict(danger), qsTr("Type %1 to confirm.").arg(danger.name)])) }
     /// The label of the button that confirms a dangerous change: its statement, where it has a single one. Empty for other changes.
     function danger(verb) {
         switch (verb) {

@@ -15,6 +15,12 @@ QtObject {
     function ink(statement: var): color {
         return statement?.level === "ok" && Session.state === SessionState.Live ? Theme.color.good : Words.severityInk(severity(statement), Theme.color)
     }
+    /// The state that a problem of an assessment gives its cluster.
+    function stateName(problem: var): string {
+        return problem?.severity === "failed" ? qsTr("Failed") : problem?.severity === "not-ready" ? qsTr("Not ready") : qsTr("Warning")
+    }
+    /// With an assessment, blockers and warnings are among the problems.
+    function isShown(line: var): bool { return !Session.assessed || line.kind === "protection" || line.kind === "outcome" }
     function joined(sentences: var): string {
         return sentences.filter(sentence => sentence).join(Languages.current.startsWith("zh") ? "" : " ")
     }
@@ -33,14 +39,14 @@ QtObject {
     function has(statement: var, english: string): bool { return (statement?.lines ?? []).some(line => line.text === english) }
     /// Every blocker and warning.
     function reasons(statement: var): var {
-        return (statement?.lines ?? []).filter(line => line.kind === "blocker" || line.kind === "warning").map(line => lineText(line))
+        return (statement?.lines ?? []).filter(line => isShown(line) && ["blocker", "warning"].includes(line.kind)).map(line => lineText(line))
     }
     /// The whole statement as `{kind, text, remedy}`. Of a service that makes none, its blockers, or else its readiness line.
     function lines(cluster: var): var {
         const blockers = Array.from(cluster?.readiness?.blockers ?? [])
         const older = blockers.length > 0 ? blockers.map(blocker => ({ kind: "blocker", text: blocker.why, said: blocker.whySaid }))
                                           : [{ kind: "outcome", text: cluster?.readiness?.text || summary(cluster) }]
-        return (cluster?.statement?.lines ?? older).filter(line => line.text).map(line => {
+        return (cluster?.statement?.lines ?? older).filter(line => line.text && isShown(line)).map(line => {
             const blocker = blockers.find(one => one.why === line.text)
             return { kind: line.kind, text: lineText(line), remedy: Phrases.of(blocker?.remedySaid ?? [], blocker?.remedy ?? "") }
         })

@@ -22,6 +22,7 @@ QtObject {
     property var job: null      ///< the job that a dialog is about
     property string dialog      ///< the name of the open dialog; empty for none
     property bool untilTomorrow: false ///< the downtime dialog opens filled in
+    property bool resumes: false ///< the pause dialog resumes, even if the console has not read the pause yet
     readonly property var selection: selectedKey === "" ? [] : [selectedKey].concat(otherKeys)
 
     /// Asks for the menu of the selected servers.
@@ -32,7 +33,10 @@ QtObject {
     signal planAsked(string key, string verb, string value)
 
     onSelectedKeyChanged: otherKeys = []
-    onDialogChanged: if (dialog !== "downtime") untilTomorrow = false
+    onDialogChanged: {
+        untilTomorrow = untilTomorrow && dialog === "downtime"
+        resumes = resumes && dialog === "pause"
+    }
 
     /// Asks for the acknowledgement of a recovery.
     function acknowledge(uid, failedKey) {

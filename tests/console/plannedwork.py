@@ -10,12 +10,7 @@ from . import window
 
 class PlannedWork(window.OnScreen):
     nodes = 3
-    options = ("--read-only=1",)  # a rolling restart refuses servers that start writable
     settings = {"RestartServerProcesses": ["echo no route to host; false"]}
-
-    def begin(self, **overrides) -> None:
-        self.sb.master.sql("SET GLOBAL read_only = 0")
-        super().begin(**overrides)
 
     def open(self) -> None:
         self.show().wait(lambda seen: seen["clusters"], 30, "the list of clusters")
@@ -37,10 +32,11 @@ class PlannedWork(window.OnScreen):
         self.fill_in(pauseOwner="ann", pauseReason="audit")
         self.press("span:open")
         self.press("pauseSure")
-        self.appears("pauseBanner")
+        self.appears("advice:resume")
+        self.console.wait(lambda seen: not seen["dialog"], 30, "the dialog has closed")
         self.assertEqual([(one["owner"], one["end"]) for one in self.baton.get("v2/failover-pauses")], [("ann", None)])
         self.console.shot("paused")
-        self.press("resumeFailover")
+        self.press("advice:resume")
         self.press("pauseSure")
         self.wait(lambda: not self.baton.get("v2/failover-pauses"), 30, "the pause ends")
 
@@ -48,12 +44,14 @@ class PlannedWork(window.OnScreen):
         self.fill_in(jobStart="+2s")
         self.appears("jobTasks")
         self.console.shot("schedule")
+        self.fill_in(jobName=self.sb.master.address)
         self.press("submitJob")
         self.wait(lambda: [job["leftUndone"] for job in self.baton.get("v2/jobs") if job["leftUndone"]], 60, "the job is partly done")
-        self.appears("returnedBanner")
+        self.appears("verdictBanner")
         self.console.shot("detached")
         old.sql(f"CHANGE MASTER TO MASTER_HOST='//none', MASTER_USER='{REPLICATION_USER}', MASTER_PASSWORD='{REPLICATION_PASSWORD}'")
-        self.press("letFollow")
+        self.wait(lambda: self.baton.instance("n1")["MasterKey"]["Hostname"] == "//none", 30, "Baton sees the account")
+        self.press("advice:rejoin")
         self.confirm()
         self.wait(lambda: servers.one_master(self.sb.nodes) not in (None, old), 30, "the old master replicates")
 
@@ -63,8 +61,9 @@ class PlannedWork(window.OnScreen):
         self.open()
         self.press("rollingRestart")
         self.appears("jobTasks")
+        self.fill_in(jobName=self.sb.master.address)
         self.press("submitJob")
-        self.press("showJobs")
+        self.press("advice:resume-job")
         self.press("abort:1")
         self.console.shot("abort")
         self.press("abortSure")

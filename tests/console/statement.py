@@ -10,14 +10,14 @@ from . import window
 
 
 class Statement(window.OnScreen, policies.Managed):
+    options = policies.Managed.options
     settings = policies.Managed.settings | {"DetectDataCenterQuery": "SELECT IF(@@server_id % 2, 'east', 'west')"}
 
     def shows_statement(self, outcome: str) -> None:
         """Waits until the service states this outcome, and the console has the same lines."""
         def agrees() -> bool:
             stated = self.baton.get("v2/readiness")[0]["statement"]
-            forms = {"blocker": "Blocker: {}", "warning": "Warning: {}"}
-            wanted = [forms.get(line["kind"], "{}").format(line["text"].rstrip(".")) + "." for line in stated["lines"]]
+            wanted = [line["text"] for line in stated["lines"] if line["kind"] in ("protection", "outcome")]
             self.console.shot(outcome)  # reads up to the present
             shown = self.console.seen["watched"]
             return (stated["outcome"] == outcome and shown.get("statement", "").split("\n") == wanted

@@ -28,6 +28,12 @@ PLAN_READY, PLAN_DONE, PLAN_FAILED = 2, 5, 7
 class OnScreen(Scenario):
     """A screen in memory, and a console on it that talks to the test's service."""
 
+    options = ("--read-only=1",)  # a cluster whose master starts writable has a warning
+
+    def begin(self, **overrides) -> None:
+        self.sb.master.sql("SET GLOBAL read_only = 0")
+        super().begin(**overrides)
+
     def setUp(self) -> None:
         super().setUp()
         self.folder = pathlib.Path(OPTIONS.keep or tempfile.mkdtemp(prefix="console-", dir=self.sb.folder))
@@ -96,7 +102,7 @@ class Window(OnScreen):
         drawn = console.wait(lambda seen: seen["servers"][address]["state"] == UNREACHABLE, 20, "n1 is drawn as unreachable")
         self.assert_in_time(drawn - self.told_unreachable(address), SOON, "from the service's word to the screen")
         self.assertEqual(self.drawn("n1")["role"], MASTER)
-        self.assertGreater(console.seen["problems"], 0)
+        console.wait(lambda seen: seen["problems"] > 0, 20, "the problem is counted")
         during = console.shot("during")
         self.assertEqual(self.drawn("n1")["state"], UNREACHABLE)
 
@@ -123,6 +129,7 @@ class Window(OnScreen):
 
     def acknowledge(self) -> None:
         """Acknowledges the takeover that the banner shows."""
+        self.console.tell("press moreBanners")
         self.console.tell("press acknowledgeTakeover")
         self.wait(lambda: any(each["Acknowledged"] for each in self.baton.recoveries()), 10, "the recovery is acknowledged")
 
@@ -136,6 +143,7 @@ class Window(OnScreen):
         held = self.told_successor(console.seen)
         self.assertNotEqual(console.seen["verdict"], "All healthy")
         console.shot("held")
+        console.tell("press moreBanners")
         console.tell("press failOverNow")
         console.wait(lambda seen: seen["plan"].get("state") == PLAN_READY, 20, "the plan")
         console.tell(f"type clusterName {console.seen['plan']['nameToType']}")
@@ -152,6 +160,10 @@ class Window(OnScreen):
         self.acknowledge()
         console.wait(lambda seen: not seen["takeover"], 10, "there is nothing more to tell")
         console.wait(lambda seen: len(seen["servers"]) == self.nodes and seen["verdict"] == "2 problems", 20, "both dead masters")
+
+    def await_return(self, address: str) -> None:
+        self.console.tell("watch advice:rejoin")
+        self.console.wait(lambda seen: "advice:rejoin" in seen["watched"] and seen["servers"][address]["state"] == OK, 60, "it can rejoin")
 
     def await_rest(self) -> None:
         """Waits until no server glides: two pictures in a row find them at the same places."""
@@ -177,12 +189,12 @@ class Window(OnScreen):
         console.wait(lambda seen: " took over from " in seen["takeover"], 40, "the banner")
         successor = self.settled()
         self.sb.fault("n1", "start")
-        self.appears("letFollow", 60)
+        self.await_return(old.address)
         console.shot("returned")
-        console.tell("press letFollow")
+        console.tell("press advice:rejoin")
         self.confirm()
         self.wait(lambda: servers.one_master(self.sb.nodes) is successor, 20, "the old master follows its successor")
-        console.wait(lambda seen: "letFollow" not in seen["watched"] and self.states(seen) == [OK] * self.nodes, 30, "all is well")
+        console.wait(lambda seen: "advice:rejoin" not in seen["watched"] and self.states(seen) == [OK] * self.nodes, 30, "all is well")
 
         self.wait(lambda: recorded()[old.address] == (successor.address, "ok"), 30, "its return is recorded")
         console.tell("press travelButton")
@@ -204,7 +216,7 @@ class Window(OnScreen):
         self.sb.fault("n1", "kill9")
         successor = self.settled()
         self.sb.fault("n1", "start")
-        self.appears("letFollow", 60)
+        self.await_return(old.address)
         console.wait(lambda seen: seen["servers"][successor.address]["role"] == MASTER, 20, "the successor is drawn as the master")
         self.await_rest()
         console.tell(f"drag {old.address} {successor.address}")
@@ -491,6 +503,7 @@ class FirstServer(OnScreen):
     nodes = 2
     shape = "star"
     begins = False
+    options = ()
 
     def empty(self, **settings) -> Console:
         self.baton.start(**settings)

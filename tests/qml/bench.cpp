@@ -67,6 +67,7 @@ void Bench::playServed()
     m_console.session.connectTo(m_service.address(), {}, {});
     const LocalMs begin = m_console.store.now();
     m_served = std::make_unique<DemoScript>(begin, Wall(std::chrono::milliseconds(begin)));
+    m_served->setAssesses(false); // a test sends those that it needs
     for (const QByteArray &message : m_served->opening())
         m_console.store.take(message);
     auto feed = std::make_unique<ScriptedFeed>();

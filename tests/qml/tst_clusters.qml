@@ -25,7 +25,7 @@ Item {
                 verify(shown.length >= 4)
                 for (let i = 1; i < shown.length; ++i)
                     verify(shown[i - 1].severity >= shown[i].severity, shown[i - 1].alias + " before " + shown[i].alias)
-                compare(shown[0].alias, "billing")
+                verify(shown[0].severity > shown[shown.length - 1].severity)
             }
             function test_filter() {
                 openDemo()

@@ -274,7 +274,7 @@ Item {
                 waitUntil(() => canvas.moves.activeFocus)
                 waitUntil(() => find("moveTarget:" + key("db-11")) !== null)
                 keyClick(Qt.Key_Up)
-                compare(canvas.moves.target, key("db-11"))
+                compare(canvas.moves.target, key("db-09"))
                 keyClick(Qt.Key_Return)
                 waitForValue(change, "state", ChangeState.Ready)
                 keyClick(Qt.Key_Escape)

@@ -108,7 +108,7 @@ Item {
                 click(buttons[0].objectName)
                 shown("clusterName")
                 verify(!find("confirmPlan").enabled)
-                find("clusterName").text = "db-07"
+                find("clusterName").text = "db-07.shop.example:3306"
                 verify(find("confirmPlan").enabled)
             }
             function test_logsAreDeletedByAge() {

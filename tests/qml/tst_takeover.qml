@@ -65,6 +65,8 @@ Item {
                 openDemo()
                 compare(find("takeoverBanner"), null)
                 Bench.playOn(20000)
+                waitUntil(() => find("moreBanners") !== null) // the problems of other clusters come first
+                click("moreBanners")
                 waitUntil(() => find("takeoverBanner") !== null)
                 verify(/^db-07 took over from db-03 .*(ago|now)\.$/.test(find("takeoverBanner").text), find("takeoverBanner").text)
                 compare(find("failOverNow"), null)

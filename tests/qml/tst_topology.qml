@@ -224,8 +224,7 @@ Item {
                 Navigation.selectedKey = shop
                 Bench.playOn(16500)
                 waitUntil(() => canvas.topology.get(shop).state === ServerState.Unreachable)
-                verify(find("clusterFinding") !== null)
-                compare(find("bannerNote").text, "Recovery can start")
+                waitUntil(() => find("verdictBanner")?.cluster.startsWith("shop") && find("verdictBanner").urgency === 2)
                 waitUntil(() => find("gateNote") !== null)
                 waitUntil(() => all(item => item.objectName.startsWith("witness:")).length > 0)
                 Theme.move = 250

@@ -12,7 +12,8 @@ Rectangle {
     required property Item cluster ///< the ClusterItem that this card belongs to
     property bool hovered: false
     readonly property Item row: cluster
-    readonly property string gateText: row.recovering || Statements.has(row.statement, row.gateWhy) ? ""
+    readonly property string gateText: row.problem ? Phrases.verdict(row.cause?.text === row.problem.text ? null : row.cause)
+        : row.recovering || Statements.has(row.statement, row.gateWhy) ? ""
         : [Words.gate(row.gate), Phrases.of(row.gateWhySaid, row.gateWhy)].filter(part => part !== "").join("  ·  ")
 
     implicitHeight: content.implicitHeight + 2 * Theme.pad
@@ -105,13 +106,13 @@ Rectangle {
                 visible: card.row.unreachableCount > 0
                 iconName: "unreachable"
                 text: qsTr("%n unreachable", "", card.row.unreachableCount)
-                severity: "critical"
+                severity: Words.severityName(card.row.severity)
             }
             BChip {
                 visible: card.row.notReplicatingCount > 0
                 iconName: "notReplicating"
                 text: qsTr("%n not replicating", "", card.row.notReplicatingCount)
-                severity: "critical"
+                severity: Words.severityName(card.row.severity)
             }
             BChip {
                 visible: card.row.laggingCount > 0

@@ -35,6 +35,8 @@ QtObject {
             required property int downtimedCount
             required property bool recovering
             required property int obstacle
+            required property var problem
+            required property var cause
         }
     }
 }

@@ -29,12 +29,14 @@ Item {
     required property int laggingCount
     required property bool recovering
     required property int obstacle
+    required property var problem
+    required property var cause
 
     property bool selected: false
     property bool focused: false
     property bool inView: true
     readonly property bool bad: severity >= Severity.Warning || recovering
-    readonly property string told: Findings.named(findingKey, code, sentence)
+    readonly property string told: problem ? Statements.stateName(problem) + " · " + Phrases.verdict(problem) : Session.assessed ? "" : Findings.named(findingKey, code, sentence)
     readonly property color ink: Words.severityInk(severity, Theme.color)
     property real usualHeight: 120 ///< of a card that was not drawn yet
 

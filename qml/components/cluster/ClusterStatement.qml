@@ -14,10 +14,11 @@ Rectangle {
     property var facts: (finder.object as ClusterFacts)?.current ?? null
     readonly property var statement: facts?.statement ?? null
     readonly property var lines: Statements.lines(facts)
+        .concat(title !== "" && facts?.problem ? [{ kind: "problem", text: Phrases.verdict(facts.cause), remedy: "" }] : [])
     readonly property string text: lines.map(line => line.text).join("\n")
 
     objectName: "statement"
-    visible: lines.length > 0
+    visible: lines.length > 0 && (title === "" || !Session.assessed || Boolean(facts?.problem)) // good news would seem to be about a dialog's change
     implicitHeight: words.implicitHeight + 2 * Theme.pad
     radius: Theme.radius
     color: Statements.severity(statement) === Severity.Ok ? Theme.color.window : Words.severityGround(Statements.severity(statement), Theme.color)

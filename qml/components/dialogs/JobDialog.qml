@@ -34,6 +34,7 @@ ServerDialog {
         newMaster = selected.parentKey === "" ? "" : Navigation.selectedKey
         requestId = "console-" + Date.now() + "-" + Math.random().toString(36).slice(2)
         start.text = restarts ? "" : "+1h"
+        typed.text = ""
         switchBack.on = false
     }
 
@@ -82,11 +83,13 @@ ServerDialog {
         }
     }
     ClusterStatement { width: parent.width; title: qsTr("The cluster now"); cluster: dialog.visible ? dialog.cluster : "" }
+    LabelledField { id: typed; objectName: "jobName"; width: parent.width; visible: label !== ""; label: dialog.job?.danger ? Plans.question(dialog.job.danger) : "" }
     buttons: BButton {
         objectName: "submitJob"
         text: dialog.job?.at || !dialog.restarts ? qsTr("Schedule") : qsTr("Start now")
         primary: true
-        enabled: dialog.job !== null && !requests.asking
+        dangerous: Boolean(dialog.job?.danger)
+        enabled: dialog.job !== null && !requests.asking && (!dangerous || typed.text.trim() === dialog.job.danger?.name)
         onClicked: requests.request(dialog.path, Object.assign({ confirm: dialog.job.hash, id: dialog.requestId }, dialog.query))
     }
 }

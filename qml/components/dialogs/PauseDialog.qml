@@ -30,7 +30,7 @@ ServerDialog {
     asker: MarkRequests { id: requests }
     onBegun: {
         cluster = Navigation.cluster
-        resumes = ServiceState.pauseOf(cluster) !== null
+        resumes = Navigation.resumes || ServiceState.pauseOf(cluster) !== null
         owner.text = Words.owner()
         reason.text = ""
         span.reset()

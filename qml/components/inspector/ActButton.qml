@@ -13,6 +13,7 @@ BButton {
 
     objectName: "act:" + verb
     text: Plans.act(verb)
+    dangerous: Plans.danger(verb) !== ""
     visible: Acts.fits(verb, server)
     whyNot: Acts.whyNot(verb, server) || Phrases.said(trial.whyNot)
     onClicked: if (whyNot === "") Navigation.act(server.key, verb, "")

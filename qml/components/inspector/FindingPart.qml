@@ -59,10 +59,12 @@ InspectorPart {
             required property string key
             required property string code
             required property string sentence
+            required property var problem
             objectName: "otherFinding:" + code
             width: parent.width
             iconName: "note"
-            text: key === part.server.key && code !== part.server.findingCode ? Findings.sentence(code, sentence) : ""
+            text: problem ? (problem.args[2] === part.server.findingCode ? "" : Phrases.verdict(problem))
+                : key === part.server.key && code !== part.server.findingCode ? Findings.sentence(code, sentence) : ""
             note: code
         }
     }

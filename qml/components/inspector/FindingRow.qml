@@ -18,6 +18,8 @@ Rectangle {
     required property var problems
     required property var lagSeconds
     required property var sinceMs
+    required property string cluster
+    required property var problem
     property bool current: false
     property var more: [] ///< further texts for its second line
     required property int errorNumber
@@ -25,7 +27,7 @@ Rectangle {
     required property bool sqlStopped
     required property bool readOnly
     required property bool lostInRecovery
-    readonly property string words: code !== "" ? Findings.sentence(code, sentence)
+    readonly property string words: problem ? Phrases.verdict(problem) : code !== "" ? Findings.sentence(code, sentence)
         : [stateText()].concat(otherProblems()).filter(part => part !== "").join(", ")
           || (severity <= Severity.Notice ? qsTr("in downtime") : readOnly ? qsTr("read-only") : Words.state(state))
 
@@ -60,7 +62,7 @@ Rectangle {
         id: picture
         x: Theme.gap
         y: Theme.gap + 2
-        name: row.code !== "" ? Words.severityIcon(row.severity)
+        name: row.problem || row.code !== "" ? Words.severityIcon(row.severity)
             : Words.stateIcon(row.state) !== "" ? Words.stateIcon(row.state) : row.problems.length > 0 ? "errant" : "downtimed"
         size: 14
         weight: 1.8
@@ -77,6 +79,7 @@ Rectangle {
             font.pixelSize: Theme.small
             color: Theme.color.muted
         }
+        NextStep { width: parent.width; visible: Boolean(row.problem); cluster: row.cluster; problem: row.problem; onTaken: row.gone() }
     }
     HoverHandler { id: hover }
     TapHandler { onTapped: row.go() }

@@ -30,7 +30,7 @@ Column {
         }
         BButton {
             objectName: "untilTomorrow"
-            text: qsTr("Until tomorrow…")
+            text: qsTr("Downtime until tomorrow…")
             tip: qsTr("Downtime until 9:00 tomorrow, with your last reason")
             whyNot: Session.mayWrite ? "" : Words.readOnly()
             onClicked: if (whyNot === "") Navigation.askDowntimeUntilTomorrow()

@@ -14,6 +14,7 @@ InspectorPart {
     MarkRow {
         objectName: "outage"
         width: parent.width
+        visible: checks.change.outageMs !== null || checks.change.replacesMaster || !checks.change.danger
         iconName: checks.change.outageMs === null && !checks.change.replacesMaster ? "ok" : "lagging"
         text: checks.change.outageMs === null ? (checks.change.replacesMaster ? qsTr("Writes stop until the new master is ready") : qsTr("No write outage"))
             : checks.change.outageMs < 0 ? qsTr("Writes stop until you enable them again")
@@ -35,6 +36,8 @@ InspectorPart {
         visible: checks.change.method !== ""
         iconName: "link"
         text: qsTr("Method: %1").arg(Plans.methodName(checks.change.method))
-        note: checks.change.otherMethods.map(other => qsTr("Not by %1: %2").arg(Plans.methodName(other.method)).arg(Phrases.said(other.why))).join("\n")
+        note: why.on ? checks.change.otherMethods.map(other => qsTr("Not by %1: %2").arg(Plans.methodName(other.method)).arg(Phrases.said(other.why))).join("\n") : ""
+
+        BButton { id: why; objectName: "otherMethods"; small: true; quiet: true; visible: checks.change.otherMethods.length > 0; text: qsTr("Other methods"); onClicked: on = !on }
     }
 }

@@ -12,9 +12,10 @@ Rectangle {
     required property PlannedChange change
     property bool hasKeys: false ///< the sheet has the keyboard focus, so that the name can be typed at once
     readonly property bool named: change.nameToType === "" || nameField.text.trim() === change.nameToType
+    readonly property bool mayConfirm: change.confirmable && named && Session.state === SessionState.Live
 
     function confirm() {
-        if (change.confirmable && named)
+        if (mayConfirm)
             change.confirm(nameField.text)
     }
 
@@ -29,7 +30,8 @@ Rectangle {
         BText {
             Layout.fillWidth: true
             visible: nameField.visible
-            text: (footer.change.destroys ? qsTr("This deletes data permanently. Type the server's name to continue: %1")
+            text: footer.change.danger ? Plans.question(footer.change.danger)
+                : (footer.change.destroys ? qsTr("This deletes data permanently. Type the server's name to continue: %1")
                                           : qsTr("Writes will stop. Type the cluster's name to continue: %1")).arg(Format.unbroken(footer.change.nameToType))
             wrapMode: Text.Wrap
         }
@@ -79,8 +81,9 @@ Rectangle {
                 objectName: "confirmPlan"
                 Layout.fillWidth: true
                 visible: footer.change.confirmable || footer.change.state === ChangeState.Planning
-                enabled: footer.change.confirmable && footer.named
+                enabled: footer.mayConfirm
                 primary: true
+                dangerous: footer.change.nameToType !== ""
                 text: Plans.danger(footer.change.verb) || (footer.change.state === ChangeState.Changed ? qsTr("Confirm the new plan") : qsTr("Confirm"))
                 onClicked: footer.confirm()
             }

@@ -16,6 +16,9 @@ Column {
 
     spacing: Theme.gap
     visible: state !== ChangeState.Ready && state !== ChangeState.Changed
+    onStateChanged: if (state === ChangeState.Unsure) patience.restart()
+
+    Timer { id: patience; interval: 30000 } // a request that has never arrived leaves no record
     MarkRow {
         objectName: "planOutcome"
         width: parent.width
@@ -31,7 +34,7 @@ Column {
                 : qsTr("Done. Write outage: %1").arg(Format.milliseconds(outcome.change.measuredOutageMs))
             case ChangeState.Refused: return outcome.mayHaveBegun ? qsTr("Failed. The audit shows whether anything was changed.") : qsTr("Refused. Nothing was changed.")
             case ChangeState.Failed: return outcome.change.undone ? qsTr("Failed. All steps were rolled back.") : qsTr("Failed")
-            case ChangeState.Unsure: return outcome.change.replacesMaster ? qsTr("Result unknown: the connection was lost. Waiting for the leader's record…")
+            case ChangeState.Unsure: return outcome.change.replacesMaster && patience.running ? qsTr("Result unknown: the connection was lost. Waiting for the leader's record…")
                 : qsTr("Result unknown: the connection was lost. Check the audit before you try again.")
             default: return ""
             }

@@ -96,6 +96,7 @@ FocusScope {
             }
             PlanOutcome { width: parent.width; change: sheet.change }
             PlanNews { width: parent.width; change: sheet.change; visible: sheet.change.state === ChangeState.Changed }
+            PlanAfterwards { width: parent.width; afterwards: sheet.change.afterwards; visible: Boolean(afterwards) && sheet.change.confirmable }
             PlanChecks { width: parent.width; change: sheet.change; visible: sheet.planned && sheet.change.confirmable }
             CandidatesPart { width: parent.width; change: sheet.change; visible: sheet.change.candidates.length > 0 && sheet.change.confirmable }
             InspectorPart {

@@ -12,6 +12,7 @@ BannerRow {
     required property var facts ///< of the open cluster, or null
     readonly property string clusterAlias: facts?.alias ?? ""
     readonly property bool showsCluster: Navigation.page === "topology" && !Navigation.travels
+    readonly property bool showsFindings: showsCluster && !Session.assessed ///< in place of the VerdictBanner
     /// Changes when a banner's button has led somewhere.
     readonly property string place: Navigation.page + Navigation.dialog + Navigation.selectedKey + change.open
 
@@ -48,6 +49,7 @@ BannerRow {
         text: Session.nodeWhy === "" ? qsTr("This Baton node is unhealthy.")
                                      : qsTr("This Baton node is unhealthy: %1").arg(Session.nodeWhy)
     }
+    VerdictBanner { open: banners.facts }
     BBanner {
         objectName: "brakeBanner"
         active: ServiceState.isBraked
@@ -65,7 +67,7 @@ BannerRow {
         iconName: "recovery"
         text: qsTr("A switchover is running. Writes pause until the new master is ready; do not make a server writable.")
     }
-    ReturnedBanner { change: banners.change; cluster: banners.clusterAlias; isInView: banners.showsCluster; successorKey: banners.facts?.masterKey ?? "" }
+    ReturnedBanner { change: banners.change; cluster: banners.clusterAlias; isInView: banners.showsFindings; successorKey: banners.facts?.masterKey ?? "" }
     TakeoverBanner { change: banners.change }
     BBanner {
         objectName: "keyringBanner"
@@ -105,7 +107,7 @@ BannerRow {
     BBanner {
         objectName: "clusterFinding"
         urgency: severity === "critical" || banners.facts?.code === "NoWriteableMasterStructureWarning" ? 1 : 0
-        active: banners.facts !== null && banners.facts.sentence !== "" && banners.showsCluster
+        active: banners.facts !== null && banners.facts.sentence !== "" && banners.showsFindings
         cluster: banners.clusterAlias
         severity: banners.facts === null || Findings.onlyStructure(banners.facts.code) ? "warning" : Words.severityName(banners.facts.severity)
         text: banners.facts === null ? "" : Findings.named(banners.facts.findingKey, banners.facts.code, banners.facts.sentence)

@@ -63,7 +63,7 @@ Item {
             width: 4
             height: server.height - 2 * y
             radius: 2
-            color: Theme.series(Theme.numberOf(server.dataCenter))
+            color: Theme.site(Theme.numberOf(server.dataCenter))
         }
     }
 }

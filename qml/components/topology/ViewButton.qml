@@ -51,7 +51,7 @@ BButton {
             frame: isBad ? Words.severityInk(tone, Theme.day) : isTop ? Theme.day.crown : Theme.day.outline,
             ground: Words.severityGround(tone, Theme.day),
             isStrong: isBad || isTop,
-            center: Navigation.showsCenters && server.dataCenter !== "" ? Theme.series(Theme.numberOf(server.dataCenter)) : null
+            center: Navigation.showsCenters && server.dataCenter !== "" ? Theme.site(Theme.numberOf(server.dataCenter)) : null
         }
     }
 }

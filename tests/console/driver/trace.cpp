@@ -48,9 +48,11 @@ static QJsonObject serverOf(const QQuickItem &item)
 
 void Trace::collect(const QQuickItem &item, Seen &seen) const
 {
+    const QString name = item.objectName();
+    if (name == u"takeoverBanner" && item.property("active").toBool()) // also when it is folded behind a problem
+        seen.takeover = item.property("text").toString() + u' ' + item.property("note").toString();
     if (!item.isVisible() || item.opacity() == 0)
         return;
-    const QString name = item.objectName();
     if (std::any_of(m_watched.cbegin(), m_watched.cend(), [&name](const QString &one) { return name.startsWith(one); }))
         seen.watched.insert(name, item.property("text").toString());
     if (name.startsWith(u"server:"))
@@ -65,8 +67,6 @@ void Trace::collect(const QQuickItem &item, Seen &seen) const
         seen.held = item.property("iconName").toString() == u"gate";
     else if (name == u"problemsButton")
         seen.verdict = item.property("text").toString();
-    else if (name == u"takeoverBanner")
-        seen.takeover = item.property("text").toString() + u' ' + item.property("note").toString();
     else if (name == u"nodeBanner")
         seen.node = item.property("text").toString();
     else if (name == u"dialogTitle")

@@ -44,8 +44,10 @@ class TstStatement : public StoreTest
             if (bits & 4)
                 readiness.blockers << GateVerdict{
                     baton::Gate::NoCandidate, u"b:2 is taking over, or has done so"_s, {}};
-            if (bits & 8)
+            if (bits & 8) {
                 readiness.warnings << (bits & 16 ? kFailoverRuns : kMasterIsDown).toString();
+                (bits & 16 ? readiness.isFailingOver : readiness.isMasterDown) = true;
+            }
             const QJsonObject statement = clusterStatement(readiness);
             for (const QJsonValue sentence : statement[u"summary"].toArray())
                 sentences << sentence.toString();

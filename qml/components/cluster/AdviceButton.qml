@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+import QtQuick
+import Baton
+import Baton.Ui
+
+/// A command that the service advises. It opens the plan or the dialog for it, and changes nothing itself.
+BButton {
+    id: button
+
+    required property string cluster
+    required property var problem
+    property var command: null
+    readonly property var dialogs: ({
+        "end-downtime": ["downtime", qsTr("End downtime")], "end-maintenance": ["maintenance", qsTr("End maintenance")],
+        "resume": ["pause", qsTr("Resume failover")], "enable-global-recoveries": ["recoverySwitch", qsTr("Enable failover")],
+        "release-failover-brake": ["brake", qsTr("Release the brake")]
+    })
+    readonly property var pages: ({
+        "resume-job": ["jobs", qsTr("Resume the job")], "ack-cluster-recoveries": ["recoveries", qsTr("Acknowledge")],
+        "ack-instance-recoveries": ["recoveries", qsTr("Acknowledge")]
+    })
+
+    function titleOf(name: string): string {
+        if (name === "failover")
+            return dangerous ? qsTr("Fail over and accept the loss") : qsTr("Fail over")
+        if (name === "reattach-replica-master-host")
+            return qsTr("Reattach")
+        return name === "start-replica" ? qsTr("Start replication") : (dialogs[name] ?? pages[name])?.[1] ?? (Plans.act(name) || name)
+    }
+    /// The button may be destroyed as soon as another cluster is opened.
+    function follow(navigation: var, name: string, server: string, value: string, dialog: var, page: var) {
+        if (server === "")
+            navigation.openCluster(cluster)
+        else
+            navigation.openServer(server)
+        navigation.resumes = name === "resume"
+        if (page)
+            navigation.page = page[0]
+        else if (dialog)
+            navigation.dialog = dialog[0]
+        else
+            navigation.act(server, name === "failover" ? "force-master-failover" : name, value)
+    }
+
+    objectName: "advice:" + (command?.name ?? "")
+    visible: Boolean(command)
+    enabled: Session.mayWrite && Session.state === SessionState.Live
+    dangerous: Boolean(command) && command.line === problem?.riskyCommand?.line
+    text: command ? titleOf(command.name) + "…" : ""
+    tip: dangerous ? Phrases.verdict(problem?.price) : command?.line ?? ""
+    onClicked: follow(Navigation, command.name, command.name === "failover" ? problem.servers[0] : command.server, command.options.to ?? "",
+                      dialogs[command.name], pages[command.name])
+}
