@@ -35,7 +35,7 @@ class TstAssessments : public QObject
             for (qsizetype i = 0; i < all.size(); ++i) {
                 const Explanation one = *analysing.explain(all.at(i).cluster->name, node, policy);
                 last = assess(all.at(i), histories.at(i));
-                if (last != assess(one, *real.records.historyOf(one, policy.recoveryBlock))
+                if (last != assess(one, real.records.openItemsOf({one}, policy.recoveryBlock)->first())
                     || !real.assessments.all().contains(last))
                     words << u"the list, the feed and the cluster differ"_s;
                 words << toString(last.state());
