@@ -253,10 +253,11 @@ Alerts withVerdicts(Alerts alerts, const QList<Assessment> &assessments)
         for (const QJsonValue step : nextStepsJson(found->second))
             lines << nextStepLines(step);
         const QString title = data.value(u"title").toString();
+        const QString text = lines.join(u' ').simplified(), subject = found.key() + u": "_s; // the title has it too
         data.insert(u"state", toString(found->first));
         if (alertType(key) == kProblemAlert)
             data = alertData(data, data.value(u"severity") == u"critical"_s, title,
-                             u"%1: %2"_s.arg(data.value(u"code").toString(), lines.join(u' ').simplified()));
+                             u"%1: %2"_s.arg(title, text.startsWith(subject) ? text.mid(subject.size()) : text));
     }
     return alerts;
 }

@@ -96,7 +96,7 @@ class Paging(Failover):
         self.sb.fault("n1", "kill9")
         problem = self.alert("BatonProblem")
         self.assertEqual(problem["labels"], {"alertname": "BatonProblem", "cluster": "shop", "instance": old, "severity": "critical"})
-        self.assertRegex(problem["annotations"]["summary"], f"^Baton, cluster shop: DeadMaster on {old}: .* No recovery: .* Remedy: ")
+        self.assertRegex(problem["annotations"]["summary"], f"^Baton, cluster shop: DeadMaster on {old}: The .* baton failover shop")
         link = urllib.parse.urlsplit(problem["generatorURL"])
         self.assertEqual(get(link.port, link.path)[0], 200)
         self.wait_for_chats(f"DeadMaster on {old}")
