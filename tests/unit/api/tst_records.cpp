@@ -159,7 +159,7 @@ private Q_SLOTS:
         QVERIFY(table.note(key, QStringLiteral("DeadMaster"), fixture.clock.wall()).ok());
         Recovery recovery = stored(fixture, QStringLiteral("db9"), 1h);
         const QJsonValue told = fixture.json(path);
-        QVERIFY(told[u"summary"].toString().contains(QStringLiteral("No recovery is made")));
+        QVERIFY(told[u"summary"].toString().contains(QStringLiteral("Baton does not act")));
         QCOMPARE(told[u"server"][u"marks"][u"promotionRule"].toString(), QStringLiteral("neutral"));
         QCOMPARE(told[u"findings"][0][u"evidence"][u"witnesses"].toArray().size(), 1);
         QMap<QString, bool> gates;
