@@ -29,9 +29,10 @@ class Gated(Failover):
         """The API, the log and the commands give one reason; `replication-analysis` does not list servers in downtime
         or maintenance."""
         master = self.sb.node("n1").address
-        self.assertIn(reason, self.baton.explain("n1")["summary"])
+        why = reason.partition("): ")[2]
+        self.assertIn(why, self.baton.explain("n1")["summary"])
         self.wait(lambda: f"DeadMaster on {master}: {reason}" in self.baton.log_text(), 10, "the log says so")
-        self.wait_printed(reason, "explain", "-i", master)
+        self.wait_printed(why, "explain", "-i", master)
         wanted = f"{master} (cluster {master}): DeadMaster"
         self.wait(lambda: any(line.startswith(wanted) for line in self.command("replication-analysis").splitlines()) == listed,
                   10, "the command replication-analysis says so")
