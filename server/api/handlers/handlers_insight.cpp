@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What the console shows besides the feed: the audit, the past of a topology, curves, sessions, binary logs and settings.
+#include "model/base/jsonarray.h"
 #include "server/api/handlers/markhandling.h"
 #include "server/config/keys/settingstext.h"
 #include "server/ha/raftleadership.h"
@@ -21,15 +22,6 @@ template<typename Json>
 HttpReply compactReply(const Json &json)
 {
     return jsonReply(QJsonDocument(json).toJson(QJsonDocument::Compact));
-}
-
-template<typename Item, typename Function>
-QJsonArray arrayOf(const QList<Item> &items, Function jsonOf)
-{
-    QJsonArray array;
-    for (const Item &item : items)
-        array << jsonOf(item);
-    return array;
 }
 
 QJsonObject actJson(const AuditedAct &act)
