@@ -138,6 +138,7 @@ baton_add_library(baton_model
     planning/failover/replacement.cpp
     planning/failover/restartingreplicas.cpp
     planning/changes/serverchanges.cpp
+    planning/changes/binlogchanges.cpp
     planning/failover/stragglers.cpp
     planning/repair/leftovers.cpp
     planning/repair/repairneeds.cpp

@@ -4189,6 +4189,10 @@
     <context>
         <name>AdviceButton</name>
         <message>
+            <source>Abort the job</source>
+            <translation>中止任务</translation>
+        </message>
+        <message>
             <source>Reattach</source>
             <translation>重新连接复制源</translation>
         </message>

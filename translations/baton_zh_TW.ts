@@ -4189,6 +4189,10 @@
     <context>
         <name>AdviceButton</name>
         <message>
+            <source>Abort the job</source>
+            <translation>中止工作</translation>
+        </message>
+        <message>
             <source>Reattach</source>
             <translation>重新連接複寫來源</translation>
         </message>

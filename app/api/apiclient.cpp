@@ -96,6 +96,7 @@ ApiAnswer answerOf(QNetworkReply &reply, std::chrono::milliseconds patience)
     const QJsonValue said = QJsonDocument::fromJson('[' + body + ']').array().at(0);
     const bool bare = said.isString(); // leader-check answers "OK" or "Not leader"
     ApiAnswer answer{ApiOutcome::Failed, bare ? said.toString() : said[u"Message"].toString(), said[u"Details"]};
+    answer.reason = said[u"Reason"];
     answer.warning = QString::fromUtf8(reply.rawHeader("Warning")).section(u'"', 1, 1);
     if (said.isUndefined() && reply.header(QNetworkRequest::ContentTypeHeader).toString().startsWith(u"text/plain"))
         answer.message = QString::fromUtf8(body.left(500)).simplified();

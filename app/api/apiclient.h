@@ -29,7 +29,8 @@ struct ApiAnswer {
     QString message; ///< the service's own words, else a description of the answer or error; in English
     /// What the answer is about; some errors have it, too. The whole answer of a reading route that has no envelope.
     QJsonValue details;
-    QString warning{}; ///< what a change has left undone, in English
+    QString warning{};   ///< what a change has left undone, in English
+    QJsonValue reason{}; ///< the code and the arguments of `message`
 };
 
 /// What a request has besides its path.

@@ -70,7 +70,7 @@ Result<Plan> demoPlan(const DemoFleet &fleet, const QStringList &operation, cons
     if (order.command != kUndoCommand)
         return withoutHooks(planChange(demoSnapshot(fleet), order, Policy()));
     if (last.moves.isEmpty())
-        return cannotPlan(QStringLiteral("%1 has no change to undo").arg(order.server.toString()));
+        return cannotPlan(u"nothing-to-undo", QStringLiteral("%1 has no change to undo"), {order.server.toString()});
     return withoutHooks(planUndo(demoSnapshot(fleet), last, order, Policy()));
 }
 

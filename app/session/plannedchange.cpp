@@ -7,7 +7,6 @@
 #include "app/state/reading.h"
 
 #include <QQmlEngine>
-#include <QRegularExpression>
 
 namespace baton {
 
@@ -81,6 +80,7 @@ void PlannedChange::forget()
     m_operation.clear();
     m_refusal = Refusal::None;
     m_message.clear();
+    m_reason = {};
     m_plan = m_former = {};
     m_isSent = m_isRecorded = m_isUndoable = false;
     m_run = {};
@@ -109,6 +109,8 @@ void PlannedChange::send(const QString &parameter, const QString &value, std::ch
     QList<std::pair<QString, QString>> query{{parameter, value}};
     if (verb() == u"rejoin" && path.size() == 4) // a destination as host:port is no part of the path
         query = {{parameter, value}, {QStringLiteral("below"), path.takeLast()}};
+    if (verb() == u"recover") // the service then checks at each step that nothing is lost
+        query.append({QStringLiteral("accept-loss"), QStringLiteral("0")});
     m_call = apiFor(*this)->ask(ApiMethod::Post, path, [this, take](const ApiAnswer &answer) { (this->*take)(answer); },
                                 {query, patience});
 }
@@ -175,6 +177,7 @@ void PlannedChange::fail(const ApiAnswer &answer, ChangeState::Value state)
 {
     m_refusal = refusalOf(answer.outcome);
     m_message = answer.message;
+    m_reason = answer.reason;
     enter(state);
 }
 
@@ -473,21 +476,10 @@ bool PlannedChange::destroys() const
 /// The session that the service names as the reason, and the server that it names last before that.
 QVariant PlannedChange::obstacle() const
 {
-    static const QRegularExpression kSession(QStringLiteral("\\bsession (\\d+) of "));
-    const QString said = (QStringList(m_message) + m_run.errors).join(u'\n');
-    const QRegularExpressionMatch session = kSession.match(said);
-    const QString before = said.left(session.capturedStart());
-    std::pair<qsizetype, QString> nearest{-1, {}};
-    for (const InstanceKey &key : fleet().members.value(m_plan.cluster)) {
-        const QRegularExpression named(
-            QStringLiteral("(?<![\\w.-])%1(?!\\d)").arg(QRegularExpression::escape(key.toString())));
-        nearest = std::max(nearest, std::pair(before.lastIndexOf(named), key.toString()));
-    }
-    const bool isStopped = m_state == ChangeState::Failed || m_state == ChangeState::Refused;
-    const bool isGuess = before.contains(u"one of these");
-    if (!isStopped || isGuess || !session.hasMatch() || nearest.first < 0 || verb() == u"kill-session")
+    const QJsonValue args = m_reason[u"args"];
+    if (m_reason[u"code"].toString() != u"blocked-by-session" || args[2].toString().isEmpty())
         return QVariant::fromValue(nullptr);
-    return QVariantMap{{QStringLiteral("key"), nearest.second}, {QStringLiteral("session"), session.captured(1)}};
+    return QVariantMap{{QStringLiteral("key"), args[0].toString()}, {QStringLiteral("session"), args[2].toString()}};
 }
 
 QString PlannedChange::nameToType() const

@@ -145,6 +145,7 @@ private:
     ui::ChangeState::Value m_state = ui::ChangeState::Idle;
     ui::Refusal::Value m_refusal = ui::Refusal::None;
     QString m_message, m_warning;
+    QJsonValue m_reason; ///< of the last refusal or failure
     KnownPlan m_plan, m_former;
     QStringList m_before;      ///< operations and recoveries known at confirmation: none of them is this change
     bool m_isSent = false;     ///< it was confirmed

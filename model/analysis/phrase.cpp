@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/phrase.h"
+#include "model/text/placeholders.h"
 
 #include <algorithm>
 #include <array>
@@ -141,16 +142,7 @@ QString toText(const Phrase &phrase)
 {
     const auto row = std::find_if(kRows.begin(), kRows.end(), [&](const Row &r) { return r.code == phrase.code; });
     Q_ASSERT_X(row != kRows.end(), "toText", qPrintable(phrase.code));
-    QString text;
-    for (qsizetype i = 0; i < row->text.size(); ++i) {
-        const QChar c = row->text[i];
-        // Not QString::arg(): an argument may quote a server's message that has a %1 itself.
-        if (c == u'%' && i + 1 < row->text.size() && row->text[i + 1].isDigit())
-            text += phrase.args.value(row->text[++i].digitValue() - 1);
-        else
-            text += c;
-    }
-    return text;
+    return withArguments(row->text, phrase.args);
 }
 
 QString toText(const Phrases &phrases)

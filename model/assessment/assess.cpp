@@ -30,6 +30,11 @@ Wording rules::remedyAction(QString remedy, const Phrases &said)
                             : Wording{u"remedy", {remedy.replace(command, uR"(`orchestrator-client -c \1`)"_s)}, said};
 }
 
+bool rules::mayLoseRows(const Plan &failover)
+{
+    return failover.knownLoss > 0 || !failover.unknownLoss.value_or(QString()).isEmpty();
+}
+
 AdvisedCommand rules::acknowledgeCommand(const Cluster &cluster)
 {
     return {u"ack-cluster-recoveries"_s, {}, titleOf(cluster), {{u"reason"_s, u"checked"_s}}};
@@ -87,6 +92,10 @@ static QList<ClusterProblem> recordedProblems(const Cluster &cluster, const Open
         const AdvisedCommand resume{u"resume-job"_s, {}, {}, {{u"job"_s, QString::number(id)}}};
         problems.append({ClusterState::Warning, {u"job-paused", {line}}, {}, {u"check-pause"}, {resume}});
     }
+    for (const auto &[id, line] : history.failedJobs.asKeyValueRange()) {
+        const AdvisedCommand dismiss{u"abort-job"_s, {}, {}, {{u"job"_s, QString::number(id)}}};
+        problems.append({ClusterState::Warning, {u"job-failed", {line}}, {}, {u"order-again"}, {dismiss}});
+    }
     return problems;
 }
 
@@ -111,6 +120,21 @@ static QList<ClusterProblem> unsortedProblems(const Explanation &told, const Res
     if (!history.ok() && !found.namesBackend)
         problems.append({ClusterState::Warning, {u"record-unreadable", {history.error().message}}});
     return problems;
+}
+
+/// Some remedies for a master that is not proven dead end in a failover that can lose rows.
+static void addPriceOfRemedy(const Explanation &told, ClusterProblem &problem)
+{
+    const QString remedy = problem.action.said.value(0).code;
+    if (told.failover && remedy == u"start-replication"
+        && (!told.failover->ok() || rules::mayLoseRows(**told.failover))) {
+        problem.action = rules::startAction(*told.server);
+        problem.price = {u"failover-needs-io-thread"};
+    }
+    if (!told.failover || (remedy != u"end-a-downtime" && remedy != u"make-sure"))
+        return;
+    problem.riskyCommand = AdvisedCommand{u"force-master-failover"_s, told.server->key()};
+    problem.price = {u"may-lose-rows", {told.server->key().toString()}};
 }
 
 /// Puts the planner's reason in the place of a command that it would refuse. Later commands may depend on the first.
@@ -143,8 +167,10 @@ Assessment assess(const Explanation &told, const Result<OpenItems> &history)
              rules::isDetachedByHand(*one.server) ? QStringView(u"detached-replica") : u"lost-replica"});
     for (const PlanInProgress &running : history ? history->plans : QList<PlanInProgress>())
         rules::addPlan(told, running, assessment);
-    for (ClusterProblem &problem : assessment.problems)
+    for (ClusterProblem &problem : assessment.problems) {
+        addPriceOfRemedy(told, problem);
         dropRefusedCommands(told, problem);
+    }
     std::ranges::stable_sort(assessment.problems, {}, &ClusterProblem::severity);
     // To a node without a quorum, a cut link looks like the loss of the other nodes.
     if (told.lacksQuorum && !assessment.problems.isEmpty() && told.server && !told.server->instance.belongsToGroup())

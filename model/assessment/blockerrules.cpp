@@ -43,7 +43,7 @@ void adviseOnRefusal(const Blocked &recovery, const ReasonCode &reason, ClusterP
         return;
     }
     const bool hasRemedy = reason.code == u"unproven" && reason.args.size() > 2;
-    problem.action = hasRemedy ? remedyAction(reason.args.last()) : startAction(*recovery.server);
+    problem.action = hasRemedy ? remedyAction(reason.args.at(2)) : startAction(*recovery.server);
     if (mayAccept) {
         problem.riskyCommand = AdvisedCommand{u"failover"_s, {}, titleOf(recovery.cluster), {{u"accept-loss"_s, {}}}};
         problem.price = {u"may-lose-rows", {recovery.server->key().toString()}};
@@ -107,6 +107,8 @@ ClusterProblem blockerProblem(const Blocked &recovery, const GateState &gate)
             problem.action = gate.remedy.isEmpty() && isDeadMaster ? startAction(*recovery.server)
                                                                    : remedyAction(gate.remedy, gate.remedySaid);
     }
+    if (gate.gate == Gate::EvidenceLacking && !recovery.isNeededNow && problem.action.code.isEmpty())
+        problem.action = {u"restore-replica"};
     return problem;
 }
 
@@ -117,7 +119,7 @@ ClusterProblem withPriceOfFailover(ClusterProblem problem, const Server &master,
         return problem;
     AdvisedCommand command = problem.commands.first();
     const bool isOrder = command.name == u"failover";
-    if (!(failover ? failover->knownLoss > 0 || !failover->unknownLoss.value_or(QString()).isEmpty() : isOrder))
+    if (!(failover ? mayLoseRows(*failover) : isOrder))
         return problem;
     problem.price = {u"failover-may-lose"};
     if (isOrder) {

@@ -84,6 +84,7 @@ struct OpenItems {
     QList<UnacknowledgedRecovery> unacknowledged{}; ///< only for the cluster as a whole, and for its master
     QMap<qint64, QString> pausedJobs{};             ///< a line for each id
     QList<PlanInProgress> plans{};
+    QMap<qint64, QString> failedJobs{}; ///< a line for each id
 };
 
 /// What explanations are made from.

@@ -93,6 +93,14 @@ ClusterProblem findingProblem(const FindingView &view)
         problem.action = {u"check-not-promoted"};
         problem.commands = {{u"set-read-only"_s, key}};
     }
+    if (finding.code == AnalysisCode::WriteableReplica && !finding.facts.writtenSince.isEmpty())
+        return {ClusterState::Warning,
+                {u"old-master-written", {key.toString(), finding.facts.writtenSince}},
+                {key},
+                {u"copy-rows"},
+                {},
+                AdvisedCommand{u"rebuild"_s, key},
+                {u"deletes-data"}};
     if (finding.code == AnalysisCode::TwoWriteableMasters && other.isValid()) {
         problem.what.code = u"split-brain";
         problem.servers << other;

@@ -123,7 +123,10 @@ std::optional<ClusterProblem> unfinishedPromotion(const Explanation &told)
     problem.severity = ClusterState::Failed;
     // First, because the reset can start the old master's rejoin, which locks this server.
     problem.commands.prepend({u"set-writeable"_s, key});
-    if (old->observation.valid() && isBehindSource(chosen.first(), old->instance)) {
+    if (old->observation.valid() && hasUnknownGtids(*old)) {
+        problem.action = {u"ask-leader"};
+        problem.commands.clear();
+    } else if (old->observation.valid() && isBehindSource(chosen.first(), old->instance)) {
         problem.action = {u"catch-up-first", problem.what.args};
         problem.commands.clear();
         if (!chosen.first()->instance.isReplicating())

@@ -3,6 +3,7 @@
 #include "model/assessment/preview.h"
 #include "model/assessment/afterplan.h"
 #include "model/assessment/problemrules.h"
+#include "model/base/jsonarray.h"
 #include "model/durability/lastcommit.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/topology/otherwriters.h"
@@ -142,6 +143,11 @@ QJsonObject previewJson(const Plan &plan, const FleetSnapshot &fleet, const Poli
     const Wording danger = dangerOf(plan, before, after);
     const QString title = cluster ? rules::titleOf(*cluster) : plan.clusterName;
     QJsonObject json = toJson(plan);
+    const auto reasonJson = [&plan](const QString &warning) {
+        const ReasonCode reason = reasonOf({ErrorCode::Conflict, warning, 0, plan.warningReasons.value(warning)});
+        return QJsonObject{{u"code"_s, reason.code}, {u"args"_s, QJsonArray::fromStringList(reason.args)}};
+    };
+    json.insert(u"warningReasons", arrayOf(plan.warnings, reasonJson));
     json.insert(u"deletesUnsaved", plan.deletesUnsaved);
     json.insert(u"danger", dangerJson(danger, danger.code == u"destroys" ? plan.order.server.toString() : title));
     // The backend's rows lack what a durability policy is judged by.
@@ -166,6 +172,18 @@ QJsonValue dangerJson(const Wording &danger, const QString &name)
     QJsonObject json = wordingJson(danger).toObject();
     json.insert(u"name", name);
     return danger.code.isEmpty() ? QJsonValue() : json;
+}
+
+ReasonCode reasonOf(const Error &error)
+{
+    using enum ErrorCode;
+    static const QMap<ErrorCode, QString> kKinds{{InvalidArgument, u"invalid-argument"_s},
+                                                 {NotFound, u"not-found"_s},
+                                                 {Conflict, u"conflict"_s},
+                                                 {Forbidden, u"forbidden"_s},
+                                                 {Storage, u"backend-unavailable"_s}};
+    return error.reason.code.isEmpty() ? ReasonCode{kKinds.value(error.code, u"failed"_s), {error.message}}
+                                       : error.reason;
 }
 
 } // namespace baton

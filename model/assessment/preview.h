@@ -12,6 +12,9 @@ namespace baton {
 /// The plan as JSON, with `afterwards` and `danger`, which api.md describes. A pure function.
 QJsonObject previewJson(const Plan &plan, const FleetSnapshot &fleet, const Policy &policy, Mono now);
 
+/// The error's own reason, or else its kind, with its message as the argument.
+ReasonCode reasonOf(const Error &error);
+
 /// For a terminal: a line for each problem that the plan of that preview adds.
 QStringList afterwardsLines(const QJsonObject &preview);
 

@@ -30,12 +30,16 @@ std::optional<ClusterProblem> unfinishedPromotion(const Explanation &told);
 /// Puts a running plan in the place of the problems that it causes or is about to end.
 void addPlan(const Explanation &told, const PlanInProgress &running, Assessment &assessment);
 
+/// For a replica outside its tree: it was detached or reset, and not by a failover.
 bool isDetachedByHand(const Server &server);
+/// A MariaDB server that is known only from the backend, whose rows lack its GTID state.
+bool hasUnknownGtids(const Server &server);
 /// The alias, or else the name.
 QString titleOf(const Cluster &cluster);
 Wording startAction(const Server &server);
 /// For the remedy of a blocker, which names its commands without the program.
 Wording remedyAction(QString remedy, const Phrases &said = {});
+bool mayLoseRows(const Plan &failover);
 AdvisedCommand acknowledgeCommand(const Cluster &cluster);
 
 } // namespace baton::rules

@@ -7,6 +7,7 @@
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
 #include "model/text/quotedtext.h"
+#include "model/topology/lineage.h"
 #include "model/topology/skippedtransactions.h"
 
 #include <algorithm>
@@ -88,7 +89,11 @@ void addReplica(const Explanation &told, const Server &replica, Found &found)
     const Instance &instance = replica.instance;
     if (const std::optional<ClusterProblem> problem = replicationProblem(*told.cluster, replica))
         (replica.depth == 1 ? found.missingReplicas : found.independent) << *problem;
-    if (replica.observation.valid() && !instance.gtidErrant.isEmpty())
+    const auto namesErrant = [&instance](const ClusterProblem &one) {
+        return one.what.code == u"old-master-written" && one.servers.contains(instance.key);
+    };
+    if (replica.observation.valid() && !instance.gtidErrant.isEmpty()
+        && std::ranges::none_of(found.independent, namesErrant))
         found.independent << warningAbout(replica, u"errant", {instance.gtidErrant}, {u"ask-doctor"});
     if (replica.observation.past.startsWritable && told.protection && told.protection->isWanted())
         found.independent << warningAbout(replica, u"starts-writable", {}, {u"configure-read-only"});
@@ -110,9 +115,26 @@ ClusterProblem refusedRejoinProblem(const Explanation::Stray &stray, QStringView
     const Error &refusal = stray.mayRejoin.error();
     if (refusal.reason.code != u"needs-rebuild")
         return warningAbout(*stray.server, code, {refusal.message}, {u"fix-first"});
+    const QStringList &args = refusal.reason.args; // five if it has errant transactions
     const QString why =
-        refusal.reason.args.isEmpty() ? refusal.message : toClause({u"needs-rebuild", refusal.reason.args});
+        args.size() < 5 ? refusal.message : toClause({u"needs-rebuild", {args[0], args[1], args[4], args[3]}});
     return withRebuild(warningAbout(*stray.server, code, {why}, {u"fix-or-copy-rows"}));
+}
+
+/// Adds the command that rejoins the server, or says why it cannot. Only an old master needs no `master`.
+ClusterProblem withRejoin(ClusterProblem problem, const Explanation::Stray &stray, QStringView refusedCode,
+                          const InstanceKey &master = {})
+{
+    AdvisedCommand rejoin{u"rejoin"_s, stray.server->key()};
+    if (master.isValid())
+        rejoin.options.insert(u"to"_s, master.toString());
+    if (hasUnknownGtids(*stray.server))
+        problem.action = {u"preview-rejoin", {shellLine(rejoin)}};
+    else if (stray.mayRejoin.ok())
+        problem.commands = {rejoin};
+    else
+        return refusedRejoinProblem(stray, refusedCode);
+    return problem;
 }
 
 ClusterProblem oldMasterProblem(const Explanation &told, const Explanation::Stray &old)
@@ -128,11 +150,18 @@ ClusterProblem oldMasterProblem(const Explanation &told, const Explanation::Stra
     if (!server.instance.readOnly)
         return {
             ClusterState::Failed, {u"old-master-writable", {key.toString()}}, {key}, {}, {{u"set-read-only"_s, key}}};
-    if (!old.mayRejoin.ok())
-        return refusedRejoinProblem(old, u"old-master-cannot-rejoin");
-    ClusterProblem problem = warningAbout(server, u"old-master-detached", {}, obstacleAt(told, server));
-    problem.commands = {{u"rejoin"_s, key}};
-    return problem;
+    return withRejoin(warningAbout(server, u"old-master-detached", {}, obstacleAt(told, server)), old,
+                      u"old-master-cannot-rejoin");
+}
+
+ClusterProblem resetReplicaProblem(const Explanation::Stray &reset, const InstanceKey &master)
+{
+    const Server &server = *reset.server;
+    const QString forget = shellLine({u"forget"_s, server.key()});
+    if (!server.observation.valid())
+        return warningAbout(server, u"replica-down", {}, {u"start-or-forget", {forget}});
+    return withRejoin(warningAbout(server, u"reset-replica", {}, {u"rejoin-or-forget", {forget}}), reset,
+                      u"reset-replica-cannot-rejoin", master);
 }
 
 ClusterProblem lostReplicaProblem(const Explanation &told, const Explanation::Stray &lost)
@@ -140,6 +169,8 @@ ClusterProblem lostReplicaProblem(const Explanation &told, const Explanation::St
     const Server &server = *lost.server;
     if (isPartlyRebuilt(server))
         return unfinishedRebuildProblem(server);
+    if (isDetachedByHand(server) && server.instance.replication.master.host.isEmpty())
+        return resetReplicaProblem(lost, told.cluster->master()->key());
     if (isDetachedByHand(server)) {
         ClusterProblem problem = warningAbout(
             server, u"detached-replica", {}, server.observation.valid() ? Wording{u"check-stop"} : startAction(server));
@@ -149,18 +180,16 @@ ClusterProblem lostReplicaProblem(const Explanation &told, const Explanation::St
     }
     if (!server.observation.valid())
         return warningAbout(server, u"lost-replica-down", {}, startAction(server));
-    if (!lost.mayRejoin.ok())
-        return refusedRejoinProblem(lost, u"lost-replica-cannot-rejoin");
-    ClusterProblem problem = warningAbout(server, u"lost-replica", {}, obstacleAt(told, server));
-    problem.commands = {{u"rejoin"_s, server.key(), {}, {{u"to"_s, told.cluster->master()->key().toString()}}}};
-    return problem;
+    return withRejoin(warningAbout(server, u"lost-replica", {}, obstacleAt(told, server)), lost,
+                      u"lost-replica-cannot-rejoin", told.cluster->master()->key());
 }
 
 } // namespace
 
 bool isDetachedByHand(const Server &server)
 {
-    return server.instance.replication.master.isDetached() && !isLostInRecovery(server.marks)
+    const InstanceKey &source = server.instance.replication.master;
+    return (source.isDetached() || source.host.isEmpty()) && !isLostInRecovery(server.marks)
         && !server.marks.record->repair;
 }
 
@@ -212,11 +241,18 @@ std::optional<ClusterProblem> loneServerProblem(const Explanation &told)
     const Server &server = *told.server;
     if (told.oldMasters.value(0).server == told.server)
         return oldMasterProblem(told, told.oldMasters.first());
+    if (const InstanceKey master = masterLeftBy(*told.cluster);
+        master.isValid() && told.server == told.cluster->master() && !isPartlyRebuilt(server)) {
+        const Status mayRejoin = told.wouldAccept({u"rejoin"_s, server.key(), master});
+        if (mayRejoin.ok() || mayRejoin.error().code != ErrorCode::NotFound) // else that cluster was forgotten
+            return resetReplicaProblem({told.server, mayRejoin}, master);
+    }
     if (told.cluster->servers.size() != 1 || !server.instance.readOnly)
         return std::nullopt;
     if (isPartlyRebuilt(server))
         return unfinishedRebuildProblem(server);
-    if (isDetachedByHand(server) && told.cluster->formerNames.isEmpty() && told.cluster->alias == told.cluster->name)
+    if (server.instance.replication.master.isDetached() && isDetachedByHand(server)
+        && told.cluster->formerNames.isEmpty() && told.cluster->alias == told.cluster->name)
         return lostReplicaProblem(told, {told.server});
     if (!server.observation.valid() || server.instance.isReplica() || !told.oldMasters.isEmpty())
         return std::nullopt;
@@ -226,6 +262,11 @@ std::optional<ClusterProblem> loneServerProblem(const Explanation &told)
     problem.riskyCommand = AdvisedCommand{u"set-writeable"_s, server.key()};
     problem.price = {u"may-add-master"};
     return problem;
+}
+
+bool hasUnknownGtids(const Server &server)
+{
+    return server.instance.version.isMariaDb() && server.instance.startedAt == 0;
 }
 
 } // namespace baton::rules

@@ -4,6 +4,7 @@
 
 #include "model/durability/serverrecord.h"
 #include "model/publishing/notices.h"
+#include "model/topology/lineage.h"
 
 #include <algorithm>
 
@@ -23,7 +24,7 @@ static InstanceKey formerSourceOf(const Cluster &tree)
     const bool isDetached = root && root->instance.readOnly && root->instance.replication.master.isDetached();
     return isDetached && (tree.alias.isEmpty() || tree.alias == tree.name)
         ? root->instance.replication.master.reattached()
-        : InstanceKey();
+        : masterLeftBy(tree);
 }
 
 QHash<QString, QList<ServerPtr>> strayServers(const FleetSnapshot &fleet)

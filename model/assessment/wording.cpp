@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/assessment/assessment.h"
+#include "model/text/placeholders.h"
 
 #include <QRegularExpression>
 #include <algorithm>
@@ -58,6 +59,8 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"member-not-online", u"%1 is %2 in its replication group."},
     {u"repair-pending", u"%2"},
     {u"unfinished-rebuild", u"%2"},
+    {u"old-master-written", u"The old master %1 has new writes that no other server has: %2. It was writable after a restart, "
+        "or an account bypassed read_only."},
     {u"old-master-down", u"The old master %1 does not respond."},
     {u"old-master-commits-wait", u"The old master %1 is still writable, and commits wait there."},
     {u"old-master-writable", u"The old master %1 is still writable."},
@@ -69,10 +72,13 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"wrong-route", u"%1"},
     {u"lost-transactions", u"The failover from %1 has lost at least %2, and nobody has acknowledged it."},
     {u"hook-failed", u"%2, in the recovery of %1."},
+    {u"job-failed", u"%1"},
     {u"job-paused", u"%1"},
     {u"record-unreadable", u"Baton cannot tell whether there are losses, failed hooks or paused jobs: %1"},
     {u"not-probed", u"Baton has not probed %1 yet."},
     {u"cannot-probe", u"%1 is running, but Baton cannot read its state."},
+    {u"reset-replica", u"The replica %1 has no source, because its replication was reset."},
+    {u"reset-replica-cannot-rejoin", u"The replica %1 has no source, and cannot rejoin: %2"},
     {u"detached-replica", u"The replica %1 is detached from its source."},
     {u"promotion-unfinished", u"A failover has chosen %2 to replace %1, and has left the promotion to you, because "
         "ApplyMySQLPromotionAfterMasterFailover is off."},
@@ -88,7 +94,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"unprotected", u"The cluster is not protected."},
     // Why a planner refuses
     {u"unproven", u"the durability policy %1 allows no failover without proof that nothing is lost: %2"},
-    {u"would-lose", u"%1 is the best replica, and lacks %2"},
+    {u"would-lose", u"%1 is the best replica, and lacks at least %2"},
     {u"above-loss-limit", u"%1 is the best replica, and would lose at least %2, which MaxLostTransactions forbids"},
     {u"holders-down", u"the last commits of %1 may be only on replicas that do not respond (MaxLostTransactions is 0): %2"},
     {u"holders-restarted", u"the last commits of %1 may have been lost in the restart of %2"},
@@ -129,6 +135,13 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"check-network", u"Check that the network is not at fault."},
     {u"check-no-other-master", u"First make sure that no other server has become the master."},
     {u"check-stop", u"Fix the cause, or make sure that nobody has stopped it on purpose."},
+    {u"order-again", u"Fix the cause and order the job again. If you no longer need it, abort it."},
+    {u"rejoin-or-forget", u"Rejoin it, or run `%1` if it has left the cluster on purpose."},
+    {u"start-or-forget", u"Start it, or run `%1` if it has left the cluster on purpose."},
+    {u"copy-rows", u"Copy from it the rows that you still need."},
+    {u"preview-rejoin", u"`%1 --dry-run` asks the servers whether it can rejoin."},
+    {u"ask-leader", u"Keep both read-only. `baton explain` asks the leader, which can compare their transactions."},
+    {u"restore-replica", u"End the downtime of a replica, or let one replicate again."},
     {u"check-pause", u"Fix the cause, or make sure that nobody has paused it on purpose."},
     {u"check-locks", u"Look there for a lock or a long transaction."},
     {u"check-other-nodes", u"Do not release waiting commits or make a server writable yet. Run `baton status` on the other nodes, or "
@@ -150,10 +163,11 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"replace-hook", u"Baton does not run it again. Do by hand what is still needed for today's master, then acknowledge the recovery."},
     // Prices
     {u"not-possible-yet", u"`%1` is not possible yet: %2"},
+    {u"failover-needs-io-thread", u"Baton cannot fail over until you start a replica's IO thread. That failover can lose writes."},
     {u"failover-may-lose", u"The failover that follows can lose the master's last writes."},
     {u"failover-loses", u"The failover that follows loses at least %1."},
     {u"may-lose-rows", u"It can lose acknowledged rows, and leaves two masters if %1 still runs."},
-    {u"may-add-master", u"It makes a second master if that cluster has one."},
+    {u"may-add-master", u"It makes a second master if that cluster has one, and it may lack rows."},
     {u"deletes-data-again", u"It deletes all data there. Make sure first that the previous hook has ended."},
     {u"deletes-data", u"It deletes all data there, including what only that server has."},
 });
@@ -165,14 +179,7 @@ QString toClause(const Wording &wording)
 {
     const auto *row = std::ranges::find(kWordings, wording.code, &WordingRow::code);
     Q_ASSERT(wording.code.isEmpty() || row != kWordings.end());
-    if (row == kWordings.end())
-        return wording.code.toString();
-    // Not QString::arg(), because an argument may have a %1 itself, and not all are shown.
-    const QList<QStringView> parts = row->text.split(u'%');
-    QString text = parts.first().toString();
-    for (const QStringView part : parts.mid(1))
-        text.append(wording.args.value(part.front().digitValue() - 1)).append(part.mid(1));
-    return text;
+    return row == kWordings.end() ? wording.code.toString() : withArguments(row->text, wording.args);
 }
 
 QString toText(const Wording &wording)

@@ -121,6 +121,21 @@ Shortfall underPolicy(const Cluster &cluster, const Server &master, const Durabi
     return crashRisk(master);
 }
 
+/// Starting replication does not help a replica that could not acknowledge anyway.
+Shortfall withUnfitReplica(Shortfall shortfall, const Cluster &cluster, const Server &master, const Policy &policy)
+{
+    if (shortfall.reason != u"alone" && shortfall.reason != u"no-replica")
+        return shortfall;
+    for (const ServerPtr &replica : cluster.replicasOf(master.key())) {
+        if (const QString why = whyUnfit(*replica, policy);
+            !why.isEmpty() && replica->observation.valid() && replica->instance.isReplicating())
+            shortfall.remedy =
+                u"%1 cannot acknowledge, because %2. Change that, or start or add another replica."_s.arg(
+                    replica->key().toString(), why);
+    }
+    return shortfall;
+}
+
 /// What happens to commits once no replica is left to acknowledge them.
 QString withoutAcknowledgers(DurabilityPolicy policy)
 {
@@ -196,8 +211,9 @@ Protection protectionOf(const Cluster &cluster, const Server &master, const Poli
     const ConfiguredDurability configured = configuredDurability(cluster, policy);
     const DurabilityRecord *record = durabilityOf(master);
     const LastCommit last = lastCommitOf(cluster, master);
-    const Shortfall shortfall =
-        record ? underPolicy(cluster, master, *record, last) : withoutPolicy(cluster, master, policy, configured);
+    const Shortfall shortfall = record
+        ? withUnfitReplica(underPolicy(cluster, master, *record, last), cluster, master, policy)
+        : withoutPolicy(cluster, master, policy, configured);
     Protection protection{.configured = configured.policy,
                           .policy = record ? record->policy : DurabilityPolicy::Unmanaged,
                           .reason = shortfall.reason,

@@ -109,6 +109,7 @@ QJsonObject commonJson(const Job &job)
             {u"stop"_s, enumWord(kJobStops, job.stop)},
             {u"phase"_s, enumWord(kTaskPhases, job.progress.phase)},
             {u"status"_s, job.status},
+            {u"hasFailed"_s, job.hasFailed},
             {u"lacksCandidate"_s, job.plan.lacksCandidate},
             {u"warnings"_s, QJsonArray::fromStringList(job.plan.warnings)},
             {u"leftUndone"_s, QJsonArray::fromStringList(job.leftUndone)},
@@ -251,7 +252,8 @@ Job jobFrom(const QJsonObject &json)
             json[u"upgradedTo"].toString(),
             json[u"noticeNumber"].toInteger(),
             json[u"hookOutput"].toString(),
-            json[u"leftUndone"].toVariant().toStringList()};
+            json[u"leftUndone"].toVariant().toStringList(),
+            json[u"hasFailed"].toBool()};
 }
 
 QJsonObject publicJson(const Job &job, bool withHookOutput)

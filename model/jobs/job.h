@@ -96,6 +96,7 @@ struct Job {
     qint64 noticeNumber = 0;  ///< orders the pauses and ends of all jobs, for webhooks
     QString hookOutput{};     ///< the end of what a failed restart hook has printed; it may hold secrets
     QStringList leftUndone{}; ///< by its switchovers
+    bool hasFailed = false;   ///< it has ended undone without an operator's request, and abort-job has not dismissed it
 
     bool hasEnded() const { return state >= JobState::Done; }
     /// No other job may start in its cluster.

@@ -23,9 +23,9 @@ Status checkIsAvailable(const Server &server)
 {
     const QString name = server.key().toString();
     if (!server.observation.valid())
-        return cannotPlan(u"%1 does not respond"_s.arg(name));
+        return cannotPlan(u"unreachable", u"%1 does not respond"_s, {name});
     if (server.marks.inMaintenance)
-        return cannotPlan(u"%1 is in maintenance; end that first: end-maintenance -i %1"_s.arg(name));
+        return cannotPlan(u"in-maintenance", u"%1 is in maintenance; end that first: end-maintenance -i %1"_s, {name});
     return Done{};
 }
 
@@ -34,10 +34,13 @@ Status checkIsSupported(const Server &server, const JobRules &rules)
     const Instance &instance = server.instance;
     const QString name = server.key().toString();
     if (instance.belongsToGroup() || instance.isBinlogServer() || instance.isMultiSource() || server.isCoMaster)
-        return cannotPlan(u"%1 is a co-master, group member, binlog server or multi-source replica; restart this "
-                          "cluster by hand"_s.arg(name));
+        return cannotPlan(u"unsupported-topology",
+                          u"%1 is a co-master, group member, binlog server or multi-source replica; restart this "
+                          "cluster by hand"_s,
+                          {name});
     if (!rules.hasRestartHooks && !(instance.version.isMySqlFamily() && instance.version.isAtLeast(8)))
-        return cannotPlan(u"%1 has no RESTART statement; set %2"_s.arg(name, kRestartHooks));
+        return cannotPlan(u"no-restart-statement", u"%1 has no RESTART statement; set %2"_s,
+                          {name, kRestartHooks.toString()});
     return Done{};
 }
 
@@ -46,9 +49,10 @@ Status checkStartsReadOnly(const Server &server)
 {
     if (!server.observation.past.startsWritable)
         return Done{};
-    return cannotPlan(
-        u"%1 starts writable, so it could accept writes beside the master after its restart; configure "
-        u"read_only=ON there and restart it by hand, or leave it out: -except %1"_s.arg(server.key().toString()));
+    return cannotPlan(u"starts-writable",
+                      u"%1 starts writable, so it could accept writes beside the master after its restart; configure "
+                      u"read_only=ON there and restart it by hand, or leave it out: -except %1"_s,
+                      {server.key().toString()});
 }
 
 Status checkKeepsSemiSync(const FleetSnapshot &fleet, const Server &master, const InstanceKey &absent,
@@ -62,7 +66,8 @@ Status checkKeepsSemiSync(const FleetSnapshot &fleet, const Server &master, cons
         };
         if (std::ranges::any_of(replicas, canTakeOver))
             return Done{};
-        return cannotPlan(u"while %1 restarts, no replica could acknowledge commits; add one"_s.arg(absent.toString()));
+        return cannotPlan(u"last-acknowledger", u"while %1 restarts, no replica could acknowledge commits; add one"_s,
+                          {absent.toString()});
     }
     const auto left = std::count_if(replicas.cbegin(), replicas.cend(), [&absent](const ServerPtr &one) {
         return one->key() != absent && one->instance.semiSync.replicaEnabled && one->instance.semiSync.replicaStatus;
@@ -70,8 +75,10 @@ Status checkKeepsSemiSync(const FleetSnapshot &fleet, const Server &master, cons
     const int wanted = std::max(1, semiSync.waitForReplicaCount);
     if (!semiSync.masterEnabled || left >= wanted)
         return Done{};
-    return cannotPlan(u"while %1 restarts, the master has %2 semi-sync replicas and needs %3; add one, or turn "
-                      "semi-sync off"_s.arg(absent.toString(), QString::number(left), QString::number(wanted)));
+    return cannotPlan(u"too-few-acknowledgers",
+                      u"while %1 restarts, the master has %2 semi-sync replicas and needs %3; add one, or turn "
+                      "semi-sync off"_s,
+                      {absent.toString(), QString::number(left), QString::number(wanted)});
 }
 
 bool keepsCandidate(const FleetSnapshot &fleet, const InstanceKey &master, const InstanceKey &absent,
@@ -91,10 +98,10 @@ Status checkAllHealthy(const FleetSnapshot &fleet, const JobPlan &plan, const In
     for (const InstanceKey &key : plan.servers) {
         const ServerPtr server = fleet.find(key);
         if (!server)
-            return cannotPlan(u"%1 is no longer known"_s.arg(key.toString()));
+            return cannotPlan(u"unknown-server", u"%1 is no longer known"_s, {key.toString()});
         BATON_CHECK(checkIsAvailable(*server));
         if (key == plan.master && server->instance.readOnly)
-            return cannotPlan(u"the master %1 is read-only"_s.arg(key.toString()));
+            return cannotPlan(u"master-read-only", u"the master %1 is read-only"_s, {key.toString()});
         if (key != plan.master && key != detached)
             BATON_CHECK(checkReplicaIsHealthy(*server, rules));
     }
@@ -106,7 +113,8 @@ Result<JobPlan> withRestarts(const FleetSnapshot &fleet, const Cluster &cluster,
                              const JobRules &rules)
 {
     if (cluster.servers.size() > kMostJobServers)
-        return cannotPlan(u"a rolling restart takes %1 servers at most"_s.arg(kMostJobServers));
+        return cannotPlan(u"too-many-servers", u"a rolling restart takes %1 servers at most"_s,
+                          {QString::number(kMostJobServers)});
     QList<ServerPtr> servers = cluster.servers;
     std::stable_sort(servers.begin(), servers.end(),
                      [](const ServerPtr &a, const ServerPtr &b) { return a->depth > b->depth; });
@@ -132,7 +140,7 @@ Result<JobPlan> withRestarts(const FleetSnapshot &fleet, const Cluster &cluster,
     if (!switchover.isEmpty())
         plan.tasks << switchover << JobTask{plan.master};
     if (plan.tasks.isEmpty())
-        return cannotPlan(u"no server is left to restart"_s);
+        return cannotPlan(u"nothing-to-restart", u"no server is left to restart"_s);
     return plan;
 }
 
@@ -144,11 +152,11 @@ Status checkReplicaIsHealthy(const Server &replica, const JobRules &rules)
     const QString name = replica.key().toString();
     BATON_CHECK(checkIsAvailable(replica));
     if (!instance.isReplica() || !instance.isReplicating())
-        return cannotPlan(u"replication does not run on %1"_s.arg(name));
+        return cannotPlan(u"not-replicating", u"replication does not run on %1"_s, {name});
     if (!instance.gtidErrant.isEmpty())
-        return cannotPlan(u"%1 has errant transactions"_s.arg(name));
+        return cannotPlan(u"errant", u"%1 has errant transactions"_s, {name});
     if (instance.lagSeconds.value_or(0) - instance.replication.sqlDelay > rules.policy.reasonableLagSeconds)
-        return cannotPlan(u"%1 lags more than ReasonableReplicationLagSeconds"_s.arg(name));
+        return cannotPlan(u"lagging", u"%1 lags more than ReasonableReplicationLagSeconds"_s, {name});
     return Done{};
 }
 
@@ -176,14 +184,16 @@ Result<JobPlan> planJob(const FleetSnapshot &fleet, const JobOrder &order, const
         return only;
     BATON_TRY(plan, withRestarts(fleet, *cluster, order, only, rules));
     if (!plan.servers.contains(switchover.successor))
-        return cannotPlan(u"the new master would be %1, which is left out; name another one with -d"_s.arg(
-            switchover.successor.toString()));
+        return cannotPlan(u"successor-left-out",
+                          u"the new master would be %1, which is left out; name another one with -d"_s,
+                          {switchover.successor.toString()});
     if (!order.switchesBack)
         return plan;
     const Server &original = *fleet.find(master);
     if (original.marks.promotionRule == PromotionRule::MustNot
         || hostMatches(rules.policy.promotionIgnoreHosts, master))
-        return cannotPlan(u"%1 must not be promoted, so there is no way back"_s.arg(master.toString()));
+        return cannotPlan(u"must-not-promote", u"%1 must not be promoted, so there is no way back"_s,
+                          {master.toString()});
     plan.tasks << JobTask{switchover.successor, master};
     for (const ServerPtr &replica : fleet.replicasOf(switchover.successor))
         plan.warnings << u"%1 will replicate from %2 afterwards, and no longer from %3"_s.arg(
@@ -200,11 +210,12 @@ Status checkMayRestart(const FleetSnapshot &fleet, const Job &job, const Instanc
     BATON_CHECK(checkStartsReadOnly(*fleet.find(server)));
     BATON_CHECK(checkKeepsSemiSync(fleet, *fleet.find(plan.master), server, rules.policy));
     if (!plan.lacksCandidate && !keepsCandidate(fleet, plan.master, server, rules.policy))
-        return cannotPlan(u"while %1 restarts, no replica could take over from the master"_s.arg(server.toString()));
+        return cannotPlan(u"last-candidate", u"while %1 restarts, no replica could take over from the master"_s,
+                          {server.toString()});
     for (const ServerPtr &replica : job.upgradedTo.isEmpty() ? QList<ServerPtr>() : fleet.replicasOf(server)) {
         if (std::is_lt(ServerVersion::compareMajor(replica->instance.version, ServerVersion::parse(job.upgradedTo))))
-            return cannotPlan(u"%1 would be older than its source %2; upgrade it to %3 first"_s.arg(
-                replica->key().toString(), server.toString(), job.upgradedTo));
+            return cannotPlan(u"older-than-source", u"%1 would be older than its source %2; upgrade it to %3 first"_s,
+                              {replica->key().toString(), server.toString(), job.upgradedTo});
     }
     return Done{};
 }

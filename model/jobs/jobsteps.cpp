@@ -32,8 +32,9 @@ Job stopped(Job job, JobState state, const QString &why)
     return job;
 }
 
-Job failed(const Job &job, const QString &why)
+Job failed(Job job, const QString &why)
 {
+    job.hasFailed = job.stop != JobStop::Abort && job.order.kind == JobKind::Switchover;
     const bool aborts = job.stop == JobStop::Abort || job.order.kind == JobKind::Switchover;
     return stopped(job, aborts ? JobState::Aborted : JobState::Paused, why);
 }
@@ -61,8 +62,9 @@ JobStep waitFor(Job job, const QString &why, Duration limit, const JobView &view
     return {job};
 }
 
-Job dropped(const Job &job)
+Job dropped(Job job)
 {
+    job.hasFailed = true;
     const QString why = job.status.isEmpty() ? u"Baton had no leader"_s : job.status;
     return stopped(job, JobState::Dropped, u"it could not start within its window: "_s + why);
 }
@@ -405,6 +407,8 @@ Job afterEffect(Job job, JobEffect effect, const Status &result, bool hasBegun, 
 Result<Job> afterControl(Job job, JobControl control, const QString &by, Wall now)
 {
     const bool isRunning = job.state == JobState::Running;
+    if (control == JobControl::Abort && std::exchange(job.hasFailed, false))
+        return job;
     if (control == JobControl::Abort && !job.hasEnded()) {
         if (!isRunning)
             return stopped(job, JobState::Aborted, u"by %1"_s.arg(authorText(by)));

@@ -38,9 +38,9 @@ QByteArray errorResponse(const QString &message, const QByteArray &details)
     return response(u"ERROR", message, details);
 }
 
-QByteArray errorResponse(const Error &error)
+QByteArray errorResponse(const Error &error, const QByteArray &details)
 {
-    return response(u"ERROR", error.message, {}, error.reason);
+    return response(u"ERROR", error.message, details, error.reason);
 }
 
 } // namespace baton

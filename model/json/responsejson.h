@@ -11,6 +11,6 @@ namespace baton {
 /// The APIResponse of the wire: `{"Code":"OK","Message":…,"Details":…}`. `details` is finished JSON; empty for null.
 QByteArray okResponse(const QString &message, const QByteArray &details = {}, const ReasonCode &reason = {});
 QByteArray errorResponse(const QString &message, const QByteArray &details = {});
-QByteArray errorResponse(const Error &error);
+QByteArray errorResponse(const Error &error, const QByteArray &details = {});
 
 } // namespace baton

@@ -13,9 +13,10 @@ inline Status checkBinlogsAreFiles(const Cluster &cluster)
     for (const ServerPtr &server : cluster.servers) {
         if (server->instance.hasInnoDbBinlog)
             return cannotPlan(
+                u"binlog-in-innodb",
                 QStringLiteral(
-                    "%1 keeps its binlog in InnoDB, which Baton does not support; remove binlog_storage_engine there")
-                    .arg(server->key().toString()));
+                    "%1 keeps its binlog in InnoDB, which Baton does not support; remove binlog_storage_engine there"),
+                {server->key().toString()});
     }
     return Done{};
 }

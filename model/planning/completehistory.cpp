@@ -23,12 +23,11 @@ Status checkHasOwnTransactions(const Server &server, const Instance &source)
     if (missing.count == 0)
         return Done{};
     return cannotPlan(
-               QStringLiteral(
-                   "%1 lacks transactions that it once wrote and that %2 has (%3). A replica discards events with "
-                   "its own server_id, so it would never get them. Restart it with a new server_id, or rebuild "
-                   "it: rebuild -i %1")
-                   .arg(server.key().toString(), source.key.toString(), missing.gtids))
-        .because(u"needs-rebuild");
+        u"needs-rebuild",
+        QStringLiteral("%1 lacks transactions that it once wrote and that %2 has (%3). A replica discards events with "
+                       "its own server_id, so it would never get them. Restart it with a new server_id, or rebuild "
+                       "it: rebuild -i %1"),
+        {server.key().toString(), source.key.toString(), missing.gtids});
 }
 
 Status checkHasSentTransactions(const Cluster &cluster, const Server &master)
@@ -51,10 +50,11 @@ Status checkHasSentTransactions(const Cluster &cluster, const Server &master)
     if (!ahead)
         return Done{};
     return cannotPlan(
+        u"lost-sent-transactions",
         QStringLiteral("%1 has lost transactions that it had sent to %2 (%3), as after a restore from an older copy. "
                        "To keep them, stop %1; if no automatic failover follows, run force-master-failover -i %1. "
-                       "To go on without them, run set-writeable -i %1 and rebuild the replicas")
-            .arg(master.key().toString(), ahead->key().toString(), most.gtids));
+                       "To go on without them, run set-writeable -i %1 and rebuild the replicas"),
+        {master.key().toString(), ahead->key().toString(), most.gtids});
 }
 
 Status checkKeepsGtids(const Server &master)
@@ -63,12 +63,11 @@ Status checkKeepsGtids(const Server &master)
     if (lost.isEmpty())
         return Done{};
     return cannotPlan(
-               QStringLiteral(
-                   "%1 has lost GTIDs that its replicas have (%2), as after RESET MASTER, so they miss what it has "
-                   "written since. To keep that, rebuild all replicas from %1, then run forget -i %1. To accept "
-                   "the loss, stop %1 and run recover -i %1")
-                   .arg(master.key().toString(), lost))
-        .because(u"lost-gtids", {master.key().toString(), lost});
+        u"lost-gtids",
+        QStringLiteral("%1 has lost GTIDs that its replicas have (%2), as after RESET MASTER, so they miss what it has "
+                       "written since. To keep that, rebuild all replicas from %1, then run forget -i %1. To accept "
+                       "the loss, stop %1 and run recover -i %1"),
+        {master.key().toString(), lost});
 }
 
 /// Whether commits were waiting in vain at the master's last response. On a busy master, some wait at any moment.

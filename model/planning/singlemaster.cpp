@@ -15,9 +15,10 @@ namespace baton {
 static Error secondMaster(const InstanceKey &master)
 {
     return cannotPlan(
+        u"other-master",
         QStringLiteral(
-            "%1 is a writable master, and a second one would mean split brain. Move the other servers below it, or make it read-only first: set-read-only -i %1")
-            .arg(master.toString()));
+            "%1 is a writable master, and a second one would mean split brain. Move the other servers below it, or make it read-only first: set-read-only -i %1"),
+        {master.toString()});
 }
 
 /// Whether it left the cluster while `master` was down or read-only.
@@ -77,9 +78,10 @@ Status checkNotAnotherMaster(const InstanceKey &target, const Peer &peer, const 
     if (now.ok() || !peer.mustRespond)
         return Done{};
     return cannotPlan(
+        u"may-be-promoted",
         QStringLiteral(
-            "%1 may have been promoted and is not reachable. Make sure that it is down or read-only, then: set-writeable -i %2")
-            .arg(peer.key.toString(), target.toString()));
+            "%1 may have been promoted and is not reachable. Make sure that it is down or read-only, then: set-writeable -i %2"),
+        {peer.key.toString(), target.toString()});
 }
 
 Status checkNotReplaced(const Cluster &cluster, const Server &master)
@@ -103,9 +105,10 @@ Status checkHasNoSuccessor(const InstanceKey &master, const InstanceKey &replace
     if (!replacedBy.isValid())
         return Done{};
     return cannotPlan(
+        u"replaced-by",
         QStringLiteral("%2 took over from %1; let it replicate from that one: rejoin -i %1 -d %2; or, if %2 is gone "
-                       "for good and %1 is the master again: forget -i %2")
-            .arg(master.toString(), replacedBy.toString()));
+                       "for good and %1 is the master again: forget -i %2"),
+        {master.toString(), replacedBy.toString()});
 }
 
 /// Whether somebody may have run STOP REPLICA after `master` last responded.
@@ -157,10 +160,10 @@ Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, c
         if (isOther && !replica->instance.readOnly && !replica->isCoMaster && !replica->instance.isBinlogServer()
             && mayBePromoted(cluster, replica, master, candidate))
             return cannotPlan(
-                       QStringLiteral(
-                           "%1 is a writable replica, and somebody may have promoted it. If not, make it read-only: set-read-only -i %1")
-                           .arg(replica->key().toString()))
-                .because(u"writable-replica", {replica->key().toString()});
+                u"writable-replica",
+                QStringLiteral(
+                    "%1 is a writable replica, and somebody may have promoted it. If not, make it read-only: set-read-only -i %1"),
+                {replica->key().toString()});
     }
     return Done{};
 }
@@ -206,9 +209,10 @@ Status checkVerified(const Server &master)
     if (!isUnverified(master.marks))
         return Done{};
     return cannotPlan(
+        u"unverified",
         QStringLiteral(
-            "%1 was replaced, lost or fenced when the restored backup was made. Make it a replica of the master; or, if it is the master: set-writeable -i %1")
-            .arg(master.key().toString()));
+            "%1 was replaced, lost or fenced when the restored backup was made. Make it a replica of the master; or, if it is the master: set-writeable -i %1"),
+        {master.key().toString()});
 }
 
 } // namespace baton

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/publishing/notices.h"
+#include "model/topology/lineage.h"
 
 namespace baton {
 
@@ -55,7 +56,8 @@ QList<ServerNotices::Family> ServerNotices::familiesOf(const FleetSnapshot &flee
         const InstanceKey above = root ? root->instance.replication.master : InstanceKey();
         const QString name = above.isDetached() ? above.reattached().toString() : cluster->name;
         // A successor may have been replaced in turn.
-        ClusterPtr home = successors.value(name, cluster);
+        const ClusterPtr left = fleet.clusterOf(masterLeftBy(*cluster));
+        ClusterPtr home = successors.value(name, left ? left : cluster);
         for (qsizetype steps = 0; steps < successors.size() && successors.contains(home->name); ++steps)
             home = successors.value(home->name);
         families[home->name].cluster = home;

@@ -211,7 +211,7 @@ void adoptProtection(Readiness &readiness, const Protection &leaders)
     readiness.successor = {};
     readiness.expected = readiness.worst = Duration::zero();
     readiness.blockers << refusedByPlanner(
-        cannotPlan(leaders.why).because(u"unproven", {toString(leaders.policy), leaders.why}));
+        cannotPlan(u"unproven", QStringLiteral("%2"), {toString(leaders.policy), leaders.why}));
 }
 
 bool hasAutomaticFailover(const Cluster &cluster, const Policy &policy)

@@ -45,6 +45,9 @@ Origin originAfter(const Server &before, const Server &after, const QHash<Instan
     if (before.instance.replication.master.isValid())
         return {before.clusterName, after.observation.lastSeenWall};
     Origin origin = before.observation.origin;
+    // A server that was reset long ago can still be promoted by hand.
+    if (!origin.clusterName.isEmpty() && origin.left == Wall{} && before.instance.readOnly && !after.instance.readOnly)
+        origin.left = after.observation.lastSeenWall;
     const ServerPtr former =
         origin.left == Wall{} ? nullptr : servers.value(InstanceKey::parse(origin.clusterName).valueOr({}));
     if (former && isWritableMaster(*former) && former->observation.lastSeenWall > origin.left + 2s)
@@ -78,6 +81,23 @@ void findOtherMasters(QList<Cluster> &clusters)
         }
         cluster.otherMasters = found.values();
     }
+}
+
+InstanceKey masterLeftBy(const Cluster &tree)
+{
+    const ServerPtr root = tree.formerNames.isEmpty() && tree.successorCluster.isEmpty() && !hasChosenAlias(tree)
+        ? tree.master()
+        : nullptr;
+    if (!root || root->observation.origin.clusterName.isEmpty() || !root->instance.replication.master.host.isEmpty()
+        || !root->instance.readOnly || root->instance.belongsToGroup() || isLostInRecovery(root->marks))
+        return {};
+    if (const auto other = std::ranges::find_if(tree.otherMasters, &OtherMaster::isWritable);
+        other != tree.otherMasters.end())
+        return other->key;
+    // Unless that master was writable after the reset, somebody may be promoting this server.
+    const Origin &origin = root->observation.origin;
+    const InstanceKey former = InstanceKey::parse(origin.clusterName).valueOr({});
+    return origin.left == Wall{} && !tree.find(former) ? former : InstanceKey();
 }
 
 } // namespace baton

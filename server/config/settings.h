@@ -332,6 +332,7 @@ struct Settings {
     QHash<QString, QString> places;      ///< `FILE:LINE` of each of them
     QList<ServerAccount> serverAccounts; ///< mysqlTopologyCredentials, except a plain user and password for all
     QString sslKeyPassphrase;            ///< of SSLPrivateKeyFile, from the environment
+    QStringList unusedWebhooks;          ///< the warnings about webhooks that are left out
     QStringList warnings;                ///< sentences for the log: unknown keys, patterns that do not compile, …
     /// For serverAccounts; null without them. Shared by all copies of the settings.
     std::shared_ptr<AccountResolver> accountResolver;

@@ -219,9 +219,10 @@ void checkWebhooks(Draft &draft, const QProcessEnvironment &environment)
         QStringList missing;
         const QJsonObject entry = withVariables(given.toObject(), environment, missing);
         // Only a warning: commands read the same file, and often lack the service's environment.
-        if (!missing.isEmpty())
+        if (!missing.isEmpty()) {
             draft.warn(key, place + u"the environment has no %1; this webhook is not used"_s.arg(missing.join(u", ")));
-        else if (const Result<WebhookSettings> webhook = parseWebhook(entry); !webhook)
+            draft.settings.unusedWebhooks << draft.settings.warnings.last();
+        } else if (const Result<WebhookSettings> webhook = parseWebhook(entry); !webhook)
             draft.problem(key, place + webhook.error().message);
         else
             usable << entry;

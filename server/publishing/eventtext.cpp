@@ -81,7 +81,7 @@ QString lostReplicaText(const QJsonObject &data)
     if (reason == u"lagging")
         return u"Replica %1 lags. Check its load and long transactions."_s.arg(server);
     if (reason == u"left-behind")
-        return u"%1 does not replicate from the new master. Run: baton explain %1"_s.arg(server);
+        return u"%1 does not replicate from its cluster's master. Run: baton explain %1"_s.arg(server);
     return u"Replication is broken on %1. Check its IO and SQL threads."_s.arg(server);
 }
 

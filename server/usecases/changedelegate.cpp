@@ -26,11 +26,11 @@ void addSavingForecast(const ChangeParts &parts, ServerJobs &jobs, Plan &plan, c
     const Result<bool> hasAny = checkSaving(jobs, move.server, move.to, policy);
     plan.deletesUnsaved = !hasAny.ok();
     if (!hasAny.ok())
-        plan.warnings << u"the transactions that only %1 has CANNOT be saved: %2"_s.arg(move.server.toString(),
-                                                                                        hasAny.error().message);
+        plan.warn(u"cannot-save", u"the transactions that only %1 has CANNOT be saved: %2"_s,
+                  {move.server.toString(), hasAny.error().message});
     else if (*hasAny)
-        plan.warnings << u"the transactions that only %1 has will first be saved in %2 on %3"_s.arg(
-            move.server.toString(), policy.savedTransactionsDirectory, parts.nodeHost);
+        plan.warn(u"saves-first", u"the transactions that only %1 has will first be saved in %2 on %3"_s,
+                  {move.server.toString(), policy.savedTransactionsDirectory, parts.nodeHost});
 }
 
 /// False if the check has found what the preview reports, too, and what the next attempt would meet again: no GTIDs, purged binlogs, or

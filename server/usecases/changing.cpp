@@ -82,6 +82,14 @@ bool outwaitsRepairs(const ChangeParts &parts, const ChangeOrder &order, const Q
 }
 
 /// The end of a change, as the first request for it was told.
+Error failureOf(const Execution &execution, bool isRolledBack)
+{
+    const Error error{ErrorCode::Conflict, failureText(execution.errors, isRolledBack), 0, execution.reason};
+    return error.reason.code.isEmpty()
+        ? error.because(isRolledBack ? QStringView(u"rolled-back") : u"failed", execution.errors)
+        : error;
+}
+
 ChangeEnd endOf(const RequestedChange &change)
 {
     ChangeEnd end{Done{}, change.plan, false, {}, change.errors, change.recovery, {}, change.isForGood};
@@ -144,7 +152,7 @@ QStringList warningsOfMaster(ServerJobs &jobs, const InstanceKey &master, bool i
         const ServerVersion &version = job.instance.version;
         BATON_TRY(writers, writersInTheWay(job.link, version));
         QStringList texts;
-        for (const QString &writer : std::as_const(writers))
+        for (const QString &writer : std::as_const(writers.texts))
             texts << (isForced ? QStringLiteral("will be disconnected: %1") : QStringLiteral("in the way now: %1"))
                          .arg(writer);
         for (const QString &account : accountsIgnoringReadOnly(job.link, version).valueOr({}))
@@ -276,21 +284,22 @@ Result<Plan> TopologyChanges::preview(const ChangeOrder &order)
     for (const InstanceKey &key : changedBy(plan)) {
         const ServerPtr server = fleet->find(key);
         if (server && server->marks.inMaintenance)
-            plan.warnings
-                << QStringLiteral("%1 is in maintenance; end that first: end-maintenance -i %1").arg(key.toString());
+            plan.warn(u"in-maintenance", QStringLiteral("%1 is in maintenance; end that first: end-maintenance -i %1"),
+                      {key.toString()});
     }
     if (const Status free = m_parts.serverClaims.check(plan); !free.ok() && free.error().code == ErrorCode::Conflict)
-        plan.warnings << free.error().message;
+        plan.warn(free.error());
     const QStringList accounts = missingAccounts(jobs, plan, *fleet, settings->policy);
     if (!accounts.isEmpty() && order.command == kRejoinCommand)
-        return cannotPlan(accounts.first());
+        return cannotPlan(u"no-replication-account", QStringLiteral("%1"), {accounts.first()});
     plan.leavesDetached = !accounts.isEmpty();
-    plan.warnings << accounts;
+    plan.warnOfEach(u"no-replication-account", accounts);
     addSavingForecast(m_parts, jobs, plan, settings->policy);
     if (plan.isSwitch())
-        plan.warnings << warningsOfMaster(jobs, plan.oldMaster, isForced(order), settings->policy.movesEvents);
+        plan.warnOfEach(u"old-master-in-use",
+                        warningsOfMaster(jobs, plan.oldMaster, isForced(order), settings->policy.movesEvents));
     if (holdsTraffic(plan))
-        plan.warnings << trafficWarnings(*m_parts.traffic, plan.oldMaster);
+        plan.warnOfEach(u"sessions-will-not-drain", trafficWarnings(*m_parts.traffic, plan.oldMaster));
     return plan;
 }
 
@@ -433,7 +442,7 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
         if (order.command == kRepairCommand) {
             if (const QStringList why = missingAccounts(jobs, *plan, *m_parts.fleet(), settings->policy);
                 !why.isEmpty())
-                return {cannotPlan(why.first())};
+                return {cannotPlan(u"no-replication-account", QStringLiteral("%1"), {why.first()})};
         }
         if (const Status free = m_parts.serverClaims.check(*plan); !free.ok())
             return {nothingDone(free.error())};
@@ -497,8 +506,10 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     end.analysis = ended.analysis;
     end.offEvents = execution.offEvents;
     end.remarks = execution.remarks + QStringList{execution.offEvents, saving};
-    if (plan.order.command == u"fence")
-        end.remarks << plan.warnings.filter(u"may still accept writes");
+    for (const QString &warning : plan.warnings) {
+        if (plan.warningReasons.value(warning).code == u"not-fenced-writer")
+            end.remarks << warning;
+    }
     // These do what Baton would refuse by itself.
     if (plan.order.command == u"set-writeable" || (endsAcknowledging(plan.order) && !plan.managedMasters.isEmpty()))
         end.remarks << plan.warnings;
@@ -515,12 +526,13 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     if (execution.handedOver)
         end.status =
             Error{ErrorCode::Conflict,
-                  (execution.errors + QStringList{QStringLiteral("another process goes on with it")}).join(u"; "), 0};
+                  (execution.errors + QStringList{QStringLiteral("another process goes on with it")}).join(u"; ")}
+                .because(u"handed-over", execution.errors);
     else if (movesOnly ? end.moved.isEmpty() : !execution.successful)
-        end.status = Error{ErrorCode::Conflict, failureText(execution.errors, execution.undone && !staysStarted(plan)),
-                           0, execution.reason};
+        end.status = failureOf(execution, execution.undone && !staysStarted(plan));
     else if (hasHangingCommits(ended.recovery))
-        end.status = Error{ErrorCode::Conflict, failureText(execution.errors, false), 0};
+        end.status =
+            Error{ErrorCode::Conflict, failureText(execution.errors, false)}.because(u"commits-wait", execution.errors);
     // Undo takes back what was done, not what was planned.
     if (!execution.handedOver && !execution.left.isEmpty()) {
         Plan done = plan;

@@ -44,9 +44,10 @@ static Error busyWith(const QList<Job> &jobs, qint64 id, const QString &whileItR
 {
     const Job &other = *std::ranges::find(jobs, id, &Job::id);
     if (!other.hasEnded())
-        return cannotPlan(whileItRuns.arg(id));
-    return cannotPlan(u"job %1 has ended, and has not yet put %2 back into service; try again in a moment"_s.arg(
-        QString::number(id), other.drained.toString()));
+        return cannotPlan(u"job-runs", whileItRuns, {QString::number(id)});
+    return cannotPlan(u"job-still-ending",
+                      u"job %1 has ended, and has not yet put %2 back into service; try again in a moment"_s,
+                      {QString::number(id), other.drained.toString()});
 }
 
 static Status checkMayRunRestart(Session &session, const InstanceKey &server)
@@ -58,8 +59,10 @@ static Status checkMayRunRestart(Session &session, const InstanceKey &server)
         shown << grants.at(row, 0).value_or(QString());
     if (!lacksShutdown(shown))
         return Done{};
-    return cannotPlan(u"Baton lacks the SHUTDOWN privilege to restart %1; set %2, or run on the master: %3"_s.arg(
-        server.toString(), kRestartHooks, grantStatement(u"SHUTDOWN ON *.*"_s, answer.sets.first().text(u"account"))));
+    return cannotPlan(u"no-shutdown-privilege",
+                      u"Baton lacks the SHUTDOWN privilege to restart %1; set %2, or run on the master: %3"_s,
+                      {server.toString(), kRestartHooks.toString(),
+                       grantStatement(u"SHUTDOWN ON *.*"_s, answer.sets.first().text(u"account"))});
 }
 
 JobBook::JobBook(Parts parts, const JobRules &rules)
@@ -135,7 +138,8 @@ Result<Job> JobBook::preview(const JobOrder &order) const
         const Plan switchover =
             m_parts.previewChange({kSwitchAutoCommand.toString(), task->server, task->newMaster}).valueOr({});
         if (switchover.leavesDetached && order.kind == JobKind::RollingRestart)
-            return cannotPlan(u"the job could not finish: "_s + switchover.warnings.join(u"; "));
+            return cannotPlan(u"job-cannot-finish", u"the job could not finish: %1"_s,
+                              {switchover.warnings.join(u"; ")});
         QStringList warnings = switchover.warnings;
         for (QString &warning : warnings)
             warning.prepend(order.switchesBack ? u"in the first switchover, "_s : QString());
@@ -171,16 +175,17 @@ Result<Job> JobBook::submit(const JobOrder &order, const QString &confirmed)
                          order.requestId, QString::number(earlier.id))};
     }
     if (rules()->policy.noop)
-        return cannotPlan(u"Baton runs with --noop and changes nothing"_s);
+        return cannotPlan(u"shadow-mode", u"Baton runs with --noop and changes nothing"_s);
     if (const qint64 other = otherActiveJob(jobs, {0, order, {}}); other != 0 && order.at == Wall{})
         return busyWith(jobs, other, u"job %1 is active in this cluster; wait for it, or run: abort-job -job %1"_s);
     BATON_TRY(job, Result<Job>(previewed));
     if (const qint64 other = otherActiveJob(jobs, job); other != 0 && order.at == Wall{})
         return busyWith(jobs, other, u"job %1 is active on these servers; wait for it, or run: abort-job -job %1"_s);
     if (!confirmed.isEmpty() && confirmed != job.plan.hash())
-        return cannotPlan(u"the plan is no longer the confirmed one; see it again with -dry-run"_s);
+        return cannotPlan(u"plan-changed", u"the plan is no longer the confirmed one; see it again with -dry-run"_s);
     if (confirmed.isEmpty() && job.plan.lacksCandidate)
-        return cannotPlan(u"while a server restarts, no replica could take over from the master. To accept that, "
+        return cannotPlan(u"needs-confirmation",
+                          u"while a server restarts, no replica could take over from the master. To accept that, "
                           "confirm the plan that -dry-run shows"_s);
     job.id = jobs.value(0).id + 1;
     BATON_TRY(key, freeKey(job.id));
@@ -197,7 +202,8 @@ Result<QString> JobBook::freeKey(qint64 id) const
             oldest = key;
     }
     if (oldest.isEmpty())
-        return cannotPlan(u"%1 jobs are open, which is the limit; abort one"_s.arg(kMostJobs));
+        return cannotPlan(u"too-many-jobs", u"%1 jobs are open, which is the limit; abort one"_s,
+                          {QString::number(kMostJobs)});
     return oldest;
 }
 

@@ -55,6 +55,13 @@ Item {
                 click("advice:failover")
                 asks("/api/force-master-failover/db-03.shop.example/3306?plan=1")
             }
+            function test_anAdvisedFailoverAcceptsNoLoss() {
+                serve(master)
+                const failover = { name: "failover", server: "", options: {}, line: "baton failover" }
+                assess(master, [problem("failed", master, "No filter names it.", { commands: [failover] })])
+                click("advice:failover")
+                asks("/api/recover/db-03.shop.example/3306?plan=1&accept-loss=0")
+            }
             function test_aPreviewShowsTheStateAfterwardsAndAsksAsTheServiceSays() {
                 serve(replica)
                 const servers = [{ server: master, source: "", depth: 0, moved: false }, { server: replica, source: master, depth: 1, moved: true }]

@@ -78,13 +78,13 @@ Item {
                 compare(find("planUndoes").text, "This undoes: Stop it.")
             }
             function test_aSessionInTheWayCanBeEnded_data() {
-                return [{ tag: "named", why: master + " is in use: session 36 of app@h:1: locked tables", offered: true },
-                        { tag: "guessed", why: master + " is locked: LOCK TABLES, by one of these: session 36 of app@h:1", offered: false }]
+                return [{ tag: "named", session: "36", offered: true }, { tag: "guessed, or commits wait", session: "", offered: false }]
             }
             function test_aSessionInTheWayCanBeEnded(row) {
                 serve(replica)
                 Bench.answerTo("plan=1", answer("OK", "", stopping("h")))
-                Bench.answerTo("confirm=", answer("ERROR", row.why))
+                const reason = { code: "blocked-by-session", args: [master, "session 36 of app@h:1", row.session] }
+                Bench.answerTo("confirm=", JSON.stringify({ Code: "ERROR", Message: master + " is in use: " + reason.args[1], Reason: reason }))
                 click("beside:stop-replica")
                 waitForValue(find("workbench").change, "state", ChangeState.Ready)
                 click("confirmPlan")

@@ -32,9 +32,9 @@ Result<ServerPtr> masterOfServer(const Change &change)
     if (ServerPtr master = masterOf(change.fleet, change.server->key()))
         return master;
     const InstanceKey &named = change.server->instance.replication.master;
-    return cannotPlan(named.host.isEmpty()
-                          ? QStringLiteral("%1 has no master").arg(change.name())
-                          : QStringLiteral("the master of %1, %2, is not known").arg(change.name(), named.toString()));
+    return named.host.isEmpty() ? cannotPlan(u"no-source", QStringLiteral("%1 has no master"), {change.name()})
+                                : cannotPlan(u"unknown-source", QStringLiteral("the master of %1, %2, is not known"),
+                                             {change.name(), named.toString()});
 }
 
 /// The master of its master.
@@ -44,8 +44,9 @@ Result<InstanceKey> grandmasterOf(const Change &change)
     const InstanceKey above = change.fleet.keyOf(master->instance.replication.master);
     if (above.isValid())
         return above;
-    return cannotPlan(QStringLiteral("%1 replicates from %2, which has no master itself: there is no tier above")
-                          .arg(change.name(), master->key().toString()));
+    return cannotPlan(u"no-tier-above",
+                      QStringLiteral("%1 replicates from %2, which has no master itself: there is no tier above"),
+                      {change.name(), master->key().toString()});
 }
 
 /// The replicas of `master` that match the order's pattern, without `except`.
@@ -121,9 +122,9 @@ Status moveBelow(const Change &change)
     BATON_TRY(master, masterOfServer(change));
     BATON_TRY(sibling, change.writer.known(change.destination));
     if (change.fleet.keyOf(sibling->instance.replication.master) != master->key())
-        return cannotPlan(QStringLiteral("%1 and %2 are not siblings: they replicate from %3 and %4")
-                              .arg(change.name(), sibling->key().toString(), master->key().toString(),
-                                   sibling->instance.replication.master.toString()));
+        return cannotPlan(u"not-siblings", QStringLiteral("%1 and %2 are not siblings: they replicate from %3 and %4"),
+                          {change.name(), sibling->key().toString(), master->key().toString(),
+                           sibling->instance.replication.master.toString()});
     return moveBelowOther(change, change.destination);
 }
 
@@ -167,20 +168,23 @@ Status makeCoMaster(const Change &change)
     const QString masterName = master->key().toString();
     const InstanceKey above = change.fleet.keyOf(master->instance.replication.master);
     if (above == change.server->key())
-        return cannotPlan(QStringLiteral("instance %1 is already co master of %2").arg(change.name(), masterName));
+        return cannotPlan(u"already-co-master", QStringLiteral("instance %1 is already co master of %2"),
+                          {change.name(), masterName});
     if (change.fleet.find(above))
-        return cannotPlan(
-            QStringLiteral("%1 replicates from %2, and can have one master only").arg(masterName, above.toString()));
+        return cannotPlan(u"has-source", QStringLiteral("%1 replicates from %2, and can have one master only"),
+                          {masterName, above.toString()});
     if (durabilityOf(*master))
         return cannotPlan(
+            u"co-master-under-policy",
             QStringLiteral(
-                "co-masters cannot have a durability policy; first set Durability to unmanaged for the cluster of %1")
-                .arg(masterName));
+                "co-masters cannot have a durability policy; first set Durability to unmanaged for the cluster of %1"),
+            {masterName});
     if (!change.server->instance.readOnly)
         return cannotPlan(
+            u"writable",
             QStringLiteral(
-                "%1 accepts writes; make it read-only first, to avoid split brain: SET GLOBAL read_only = ON")
-                .arg(change.name()));
+                "%1 accepts writes; make it read-only first, to avoid split brain: SET GLOBAL read_only = ON"),
+            {change.name()});
     return change.writer.attach(master->key(), change.server->key());
 }
 
@@ -206,8 +210,8 @@ Status regroup(const Change &change)
     if (ranked.isEmpty())
         return Error{ErrorCode::NotFound, QStringLiteral("%1 has no replicas").arg(change.name())};
     if (!ranked.first().eligible)
-        return cannotPlan(
-            QStringLiteral("no replica of %1 may be a master: %2").arg(change.name(), ranked.first().why));
+        return cannotPlan(u"no-candidate", QStringLiteral("no replica of %1 may be a master: %2"),
+                          {change.name(), ranked.first().why});
     // A replica with a stopped applier and transactions to apply would keep the others waiting.
     const auto moves = [](const Candidate &one) {
         const Instance &instance = one.server->instance;
@@ -215,8 +219,8 @@ Status regroup(const Change &change)
     };
     const auto best = std::find_if(ranked.cbegin(), ranked.cend(), moves);
     if (best == ranked.cend())
-        return cannotPlan(
-            QStringLiteral("replication does not run on %1").arg(ranked.first().server->key().toString()));
+        return cannotPlan(u"not-replicating", QStringLiteral("replication does not run on %1"),
+                          {ranked.first().server->key().toString()});
     const InstanceKey leader = best->server->key();
     change.writer.chooseDestination(leader);
     return moveReplicas(change, leader);
@@ -277,8 +281,8 @@ Status replaceMaster(const Change &change)
     BATON_TRY(master, masterInOffice(change.fleet, change.server->key()));
     // A command that is typed twice must not replace the new master as well.
     if (master->key() != change.server->key() && !change.destination.isValid())
-        return cannotPlan(QStringLiteral("%1 is not the master of its cluster; to replace %2: %3 -i %2")
-                              .arg(change.name(), master->key().toString(), change.order.command));
+        return cannotPlan(u"not-master", QStringLiteral("%1 is not the master of its cluster; to replace %2: %3 -i %2"),
+                          {change.name(), master->key().toString(), change.order.command});
     return answersNow(*master).ok() ? switchMaster(change) : replaceDead(change, master->key());
 }
 
@@ -288,8 +292,8 @@ Status makeMaster(const Change &change)
     BATON_TRY(master, masterOfServer(change));
     const ServerPtr above = masterOf(change.fleet, master->key());
     if (above && masterOf(change.fleet, above->key()) != master)
-        return cannotPlan(QStringLiteral("%1 replicates from %2; this recovery is for masters")
-                              .arg(master->key().toString(), above->key().toString()));
+        return cannotPlan(u"has-source", QStringLiteral("%1 replicates from %2; this recovery is for masters"),
+                          {master->key().toString(), above->key().toString()});
     BATON_CHECK(looksDead(change.fleet, *master));
     ChangeOrder order = change.order;
     order.destination = change.server->key();
@@ -419,10 +423,11 @@ void warn(const FleetSnapshot &fleet, Plan &plan)
             continue;
         told << move.to;
         // MariaDB replicas continue after the highest sequence number that they have, so they may skip errant transactions below it.
-        plan.warnings << (master->instance.version.isMariaDb()
-                              ? QStringLiteral("%1 has transactions of its own, which its new replicas may lack: %2")
-                              : QStringLiteral("%1 has transactions of its own, which its new replicas will get: %2"))
-                             .arg(move.to.toString(), master->instance.gtidErrant);
+        plan.warn(u"errant-source",
+                  master->instance.version.isMariaDb()
+                      ? QStringLiteral("%1 has transactions of its own, which its new replicas may lack: %2")
+                      : QStringLiteral("%1 has transactions of its own, which its new replicas will get: %2"),
+                  {move.to.toString(), master->instance.gtidErrant});
     }
 }
 
@@ -432,11 +437,11 @@ Status goesThere(const Plan &plan, const InstanceKey &named)
     const InstanceKey place = plan.moves.isEmpty() ? plan.order.destination : plan.moves.last().to;
     if (place == named)
         return Done{};
-    return cannotPlan(QStringLiteral("%1 goes to %2, not to %3; for that: %4 -i %5 -d %3")
-                          .arg(plan.order.command, place.toString(), named.toString(),
-                               plan.order.command.endsWith(u"-replicas") ? QStringLiteral("relocate-replicas")
-                                                                         : QStringLiteral("relocate"),
-                               plan.order.server.toString()));
+    return cannotPlan(
+        u"other-destination", QStringLiteral("%1 goes to %2, not to %3; for that: %4 -i %5 -d %3"),
+        {plan.order.command, place.toString(), named.toString(),
+         plan.order.command.endsWith(u"-replicas") ? QStringLiteral("relocate-replicas") : QStringLiteral("relocate"),
+         plan.order.server.toString()});
 }
 
 } // namespace
@@ -484,8 +489,8 @@ static Status switchBack(ChangeWriter &writer, const FleetSnapshot &fleet, const
 {
     BATON_TRY(master, masterInOffice(fleet, done.successor));
     if (master->key() != done.successor)
-        return cannotPlan(QStringLiteral("\"%1\" cannot be rolled back: %2 is the master by now")
-                              .arg(done.summary, master->key().toString()));
+        return cannotPlan(u"undo-other-master", QStringLiteral("\"%1\" cannot be rolled back: %2 is the master by now"),
+                          {done.summary, master->key().toString()});
     return writeSwitch(writer, fleet, {kSwitchAutoCommand.toString(), done.successor, done.oldMaster}, policy);
 }
 
@@ -493,9 +498,10 @@ Result<Plan> planUndo(const FleetSnapshot &known, const Plan &done, const Change
 {
     if (policy.rejoinOldMaster && (done.order.command == kRejoinCommand || done.order.command == kRebuildCommand))
         return cannotPlan(
+            u"undo-rejoin",
             QStringLiteral(
-                "the last change of %1 was its rejoin, and without that it would get no writes. To take it out of the cluster: reset-replica -i %1")
-                .arg(done.order.server.toString()));
+                "the last change of %1 was its rejoin, and without that it would get no writes. To take it out of the cluster: reset-replica -i %1"),
+            {done.order.server.toString()});
     const ServerPtr place = done.moves.isEmpty() ? nullptr : known.find(done.moves.last().to);
     const FleetSnapshot fleet = place ? seenFrom(known, place->clusterName) : known;
     Plan plan = begunFor(fleet, order);
@@ -506,9 +512,10 @@ Result<Plan> planUndo(const FleetSnapshot &known, const Plan &done, const Change
         BATON_TRY(server, writer.known(move->server));
         const InstanceKey now = writer.fleet().keyOf(server->instance.replication.master);
         if (now != move->to)
-            return cannotPlan(QStringLiteral("\"%1\" cannot be rolled back: %2 replicates from %3 by now")
-                                  .arg(done.summary, move->server.toString(),
-                                       now.host.isEmpty() ? QStringLiteral("no server") : now.toString()));
+            return cannotPlan(u"undo-other-source",
+                              QStringLiteral("\"%1\" cannot be rolled back: %2 replicates from %3 by now"),
+                              {done.summary, move->server.toString(),
+                               now.host.isEmpty() ? QStringLiteral("no server") : now.toString()});
         if (move->to.isDetached())
             BATON_CHECK(writer.reattach(move->server));
         else if (move->from.isDetached())
@@ -521,8 +528,9 @@ Result<Plan> planUndo(const FleetSnapshot &known, const Plan &done, const Change
             BATON_CHECK(writer.move({move->server}, move->from, MethodsAllowed::Any, Unable::EndsIt));
     }
     if (plan.moves.isEmpty())
-        return cannotPlan(
-            QStringLiteral("\"%1\" changed no server's master, so there is nothing to roll back").arg(done.summary));
+        return cannotPlan(u"undo-no-move",
+                          QStringLiteral("\"%1\" changed no server's master, so there is nothing to roll back"),
+                          {done.summary});
     BATON_CHECK(keepCommitsFlowing(plan, fleet, policy));
     writer.finish();
     plan.summary = sentence(plan);

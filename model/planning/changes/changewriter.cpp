@@ -66,8 +66,8 @@ Status ChangeWriter::move(const QList<InstanceKey> &servers, const InstanceKey &
             if (severalSteps)
                 choice.method = MoveMethod::Coordinates;
             if (choice.method == MoveMethod::None)
-                may = cannotPlan(QStringLiteral("%1 cannot continue below %2. %3")
-                                     .arg(key.toString(), parent->key().toString(), choice.obstacle()));
+                may = cannotPlan(u"cannot-move", QStringLiteral("%1 cannot continue below %2. %3"),
+                                 {key.toString(), parent->key().toString(), choice.obstacle()});
         }
         if (!may.ok()) {
             if (unable == Unable::EndsIt)
@@ -79,9 +79,9 @@ Status ChangeWriter::move(const QList<InstanceKey> &servers, const InstanceKey &
         (choice.method == MoveMethod::Coordinates ? byCoordinates : together[choice.method]) << server;
     }
     if (together.isEmpty() && byCoordinates.isEmpty())
-        return cannotPlan(obstacles.join(QStringLiteral("; ")));
+        return cannotPlan(u"nothing-moves", QStringLiteral("%1"), {obstacles.join(QStringLiteral("; "))});
     for (const QString &obstacle : std::as_const(obstacles))
-        m_plan.warnings << QStringLiteral("left where it is: %1").arg(obstacle);
+        m_plan.warn(u"not-moved", QStringLiteral("left where it is: %1"), {obstacle});
     for (const QList<ServerPtr> &moved : together.values() + QList<QList<ServerPtr>>{byCoordinates})
         inheritSkippedTag(*this, moved, *parent);
     for (auto it = together.cbegin(); it != together.cend(); ++it)
@@ -187,9 +187,10 @@ Status ChangeWriter::moveByCoordinates(const Server &moved, const InstanceKey &m
     const InstanceKey common = commonMaster(m_fleet, moved.key(), master);
     if (!common.isValid())
         return cannotPlan(
+            u"no-common-source",
             QStringLiteral("%1 and %2 have no master in common, and without GTID nothing else shows where %1 "
-                           "would continue")
-                .arg(moved.key().toString(), master.toString()));
+                           "would continue"),
+            {moved.key().toString(), master.toString()});
     const QList<InstanceKey> own = mastersAbove(m_fleet, moved.key());
     QList<InstanceKey> way = own.mid(1, own.indexOf(common));
     if (common != master) {
@@ -207,11 +208,12 @@ Status ChangeWriter::moveByCoordinates(const Server &moved, const InstanceKey &m
         BATON_CHECK(mayMoveBelow(m_fleet, *server, *parent, m_policy));
         const MethodChoice choice = chooseMethod(m_fleet, *server, *parent, m_policy);
         if (choice.method == MoveMethod::None)
-            return cannotPlan(next == master ? QStringLiteral("%1 cannot continue below %2. %3")
-                                                   .arg(moved.key().toString(), next.toString(), choice.obstacle())
-                                             : QStringLiteral("%1 cannot continue below %2, on its way to %3. %4")
-                                                   .arg(moved.key().toString(), next.toString(), master.toString(),
-                                                        choice.obstacle()));
+            return next == master
+                ? cannotPlan(u"cannot-move", QStringLiteral("%1 cannot continue below %2. %3"),
+                             {moved.key().toString(), next.toString(), choice.obstacle()})
+                : cannotPlan(u"cannot-move-through",
+                             QStringLiteral("%1 cannot continue below %2, on its way to %3. %4"),
+                             {moved.key().toString(), next.toString(), master.toString(), choice.obstacle()});
         if (fleet().keyOf(masterOf(m_fleet, server->key())->instance.replication.master) == next)
             stepUp(*server, next);
         else
@@ -286,9 +288,9 @@ Status ChangeWriter::detach(const InstanceKey &key)
     BATON_CHECK(answersNow(*server));
     const Replication &link = server->instance.replication;
     if (!server->instance.isReplica())
-        return cannotPlan(QStringLiteral("%1 has no master to be detached from").arg(key.toString()));
+        return cannotPlan(u"no-source", QStringLiteral("%1 has no master to be detached from"), {key.toString()});
     if (link.master.isDetached())
-        return cannotPlan(QStringLiteral("%1 is detached already").arg(key.toString()));
+        return cannotPlan(u"already-detached", QStringLiteral("%1 is detached already"), {key.toString()});
     const ServerPtr master = masterOf(m_fleet, key);
     const bool canFetchAgain = master && answersNow(*master).ok() && server->instance.usesGtid();
     stopReceiving(key);
@@ -304,10 +306,10 @@ Status ChangeWriter::detach(const InstanceKey &key)
     } else {
         if (link.sqlDelay > 0 && !hasAppliedAll(server->instance))
             return cannotPlan(
+                u"delayed",
                 QStringLiteral("%1 is delayed by %2 s on purpose and has not applied everything that it has "
-                               "received, which would be lost")
-                    .arg(key.toString())
-                    .arg(link.sqlDelay));
+                               "received, which would be lost"),
+                {key.toString(), QString::number(link.sqlDelay)});
         applyReceived(*server);
     }
     m_writer.stage(QStringLiteral("Detach"));
@@ -375,11 +377,12 @@ Status ChangeWriter::reattach(const InstanceKey &key)
     BATON_CHECK(answersNow(*server));
     const InstanceKey detached = server->instance.replication.master;
     if (!detached.isDetached())
-        return cannotPlan(QStringLiteral("%1 is not detached").arg(key.toString()));
+        return cannotPlan(u"not-detached", QStringLiteral("%1 is not detached"), {key.toString()});
     const InstanceKey master = detached.reattached();
     if (mastersAbove(m_fleet, master).contains(key))
-        return cannotPlan(QStringLiteral("%1 replicates from %2 now: that would be a replication loop")
-                              .arg(master.toString(), key.toString()));
+        return cannotPlan(u"replication-loop",
+                          QStringLiteral("%1 replicates from %2 now: that would be a replication loop"),
+                          {master.toString(), key.toString()});
     m_writer.stage(QStringLiteral("Attach again"));
     m_writer.step(StepKind::ReattachMasterHost, key, QStringLiteral("It continues from its former master."),
                   OnFailure::Abort);

@@ -45,9 +45,10 @@ QList<ServerPtr> fenceOldMasters(const Change &change, const Cluster &cluster)
             others << key;
     }
     for (const InstanceKey &key : std::as_const(others))
-        change.writer.plan().warnings
-            << QStringLiteral("%1 has left the cluster, and may still accept writes: set-read-only -i %1")
-                   .arg(key.toString());
+        change.writer.plan().warn(
+            u"not-fenced-writer",
+            QStringLiteral("%1 has left the cluster, and may still accept writes: set-read-only -i %1"),
+            {key.toString()});
     return fenced;
 }
 
@@ -61,7 +62,8 @@ QString whyFenced(const InstanceKey &master)
 
 Status notFenced(const Server &master)
 {
-    return isFenced(master.marks) ? cannotPlan(whyFenced(master.key())) : Status(Done{});
+    return isFenced(master.marks) ? cannotPlan(u"fenced", QStringLiteral("%1"), {whyFenced(master.key())})
+                                  : Status(Done{});
 }
 
 Status fenceCluster(const Change &change)
@@ -70,7 +72,8 @@ Status fenceCluster(const Change &change)
     QList<ServerPtr> writers = cluster.servers;
     writers.removeIf([](const ServerPtr &one) { return one->instance.readOnly || one->instance.isBinlogServer(); });
     if (writers.isEmpty())
-        return cannotPlan(QStringLiteral("no server in cluster %1 accepts writes").arg(clusterNameOf(cluster)));
+        return cannotPlan(u"no-writer", QStringLiteral("no server in cluster %1 accepts writes"),
+                          {clusterNameOf(cluster)});
     for (const ServerPtr &writer : std::as_const(writers))
         BATON_CHECK(checkOutsideGroup(writer->instance));
     PlanWriter &stages = change.writer.stages();
@@ -87,13 +90,15 @@ Status fenceCluster(const Change &change)
         stages.step(StepKind::EndWriting, writer->key(),
                     QStringLiteral("Sessions that keep it from being read-only are ended."), OnFailure::Abort);
         if (!answersNow(*writer).ok())
-            change.writer.plan().warnings << QStringLiteral("%1 does not respond; it is made read-only when it is back")
-                                                 .arg(writer->key().toString());
+            change.writer.plan().warn(u"fenced-on-return",
+                                      QStringLiteral("%1 does not respond; it is made read-only when it is back"),
+                                      {writer->key().toString()});
     }
     writers << fenceOldMasters(change, cluster);
     change.writer.plan().outage = kUntilEnded;
-    change.writer.plan().warnings << QStringLiteral("nobody can write until somebody allows it again: unfence -i %1")
-                                         .arg(writers.first()->key().toString());
+    change.writer.plan().warn(u"fence-stops-writes",
+                              QStringLiteral("nobody can write until somebody allows it again: unfence -i %1"),
+                              {writers.first()->key().toString()});
     change.writer.plan().summary =
         QStringLiteral("Fence cluster %1: %2 becomes read-only.").arg(clusterNameOf(cluster), namesOf(writers));
     return Done{};
@@ -105,7 +110,7 @@ Status unfenceCluster(const Change &change)
     QList<ServerPtr> fenced = cluster.servers;
     fenced.removeIf([](const ServerPtr &one) { return !isFenced(one->marks) && !wasFencedAtBackup(one->marks); });
     if (fenced.isEmpty())
-        return cannotPlan(QStringLiteral("cluster %1 is not fenced").arg(clusterNameOf(cluster)));
+        return cannotPlan(u"not-fenced", QStringLiteral("cluster %1 is not fenced"), {clusterNameOf(cluster)});
     BATON_CHECK(checkNotReplaced(cluster, *cluster.master()));
     change.writer.plan().peers = peersBelow(cluster, cluster.master()->key());
     change.writer.plan().peers.removeIf([&](const Peer &peer) { return fenced.contains(cluster.find(peer.key)); });
@@ -126,7 +131,7 @@ Status unfenceCluster(const Change &change)
             stages.step(StepKind::SetWriteable, one->key(), QStringLiteral("It accepted writes before."),
                         OnFailure::Abort);
         else
-            change.writer.plan().warnings << QStringLiteral("%1 stays as it is").arg(one->key().toString());
+            change.writer.plan().warn(u"unchanged", QStringLiteral("%1 stays as it is"), {one->key().toString()});
     }
     change.writer.plan().summary = QStringLiteral("End the fence of cluster %1: %2 accepts writes again.")
                                        .arg(clusterNameOf(cluster), namesOf(fenced));

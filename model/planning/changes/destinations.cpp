@@ -23,16 +23,17 @@ Result<MoveMethod> wayTo(const FleetSnapshot &fleet, const Server &replica, cons
     // may be thousands of places to judge.
     if (!replica.instance.usesGtid() && commonMaster(fleet, replica.key(), place.key()).isValid())
         return MoveMethod::Coordinates;
-    return cannotPlan(choice.obstacle());
+    return cannotPlan(u"no-move-method", QStringLiteral("%1"), {choice.obstacle()});
 }
 
 /// The method for the first replica that can be moved. One is enough, since the others are left where they are.
 Result<MoveMethod> wayOfAny(const FleetSnapshot &fleet, const Server &master, const QList<ServerPtr> &replicas,
                             const Server &place, const Policy &policy)
 {
-    Result<MoveMethod> first = cannotPlan(
-        (replicas.isEmpty() ? QStringLiteral("%1 has no replicas") : QStringLiteral("%1 has no other replicas"))
-            .arg(master.key().toString()));
+    Result<MoveMethod> first = cannotPlan(u"no-replicas",
+                                          replicas.isEmpty() ? QStringLiteral("%1 has no replicas")
+                                                             : QStringLiteral("%1 has no other replicas"),
+                                          {master.key().toString()});
     for (const ServerPtr &replica : replicas) {
         if (replica->key() == place.key())
             continue;

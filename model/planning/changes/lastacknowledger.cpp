@@ -77,22 +77,26 @@ Status replaceAcknowledgers(Plan &plan, const FleetSnapshot &fleet, const Policy
                             onFailure);
         const auto isElsewhere = [&master](const ServerPtr &one) { return isRemote(*one, master); };
         if (record.acrossDataCenters && !isElsewhere(spare.first()) && std::ranges::any_of(gone, isElsewhere))
-            plan.warnings << QStringLiteral("only replicas in the data centre of %1 will acknowledge, so Baton cannot "
-                                            "fail over if that data centre is lost")
-                                 .arg(name);
+            plan.warn(u"acknowledgers-in-one-site",
+                      QStringLiteral("only replicas in the data centre of %1 will acknowledge, so Baton cannot "
+                                     "fail over if that data centre is lost"),
+                      {name});
     } else if (record.policy == DurabilityPolicy::Lossless) {
         if (!master.marks.inMaintenance) // no plan may change it then, so DurabilityKeeper has to
             prependSemiSyncStep(plan, master.key(), u"master off"_s,
                                 QStringLiteral("No replica will be left to acknowledge."), OnFailure::Continue);
-        plan.warnings << QStringLiteral("%1 will commit alone until a replica can acknowledge").arg(name)
-                      << QStringLiteral("until then, Baton does not replace %1 if it fails").arg(name);
+        plan.warn(u"will-commit-alone", QStringLiteral("%1 will commit alone until a replica can acknowledge"), {name});
+        plan.warn(u"no-failover-while-alone", QStringLiteral("until then, Baton does not replace %1 if it fails"),
+                  {name});
     } else if (isStop) {
-        plan.warnings << QStringLiteral("commits on %1 will wait until a replica can acknowledge").arg(name);
+        plan.warn(u"commits-will-wait", QStringLiteral("commits on %1 will wait until a replica can acknowledge"),
+                  {name});
     } else {
         return cannotPlan(
+            u"strict-needs-acknowledger",
             QStringLiteral("no replica could acknowledge the commits of %1 afterwards, which the durability "
-                           "policy strict requires; first move another suitable replica below it")
-                .arg(name));
+                           "policy strict requires; first move another suitable replica below it"),
+            {name});
     }
     return Done{};
 }

@@ -148,9 +148,9 @@ Status handsOn(const Server &master)
     const bool receiverFailed = link.ioThread == ThreadState::Stopped && link.lastIoErrno != 0;
     if (!master.instance.isReplica() || (!applierFailed && !receiverFailed))
         return Done{};
-    return cannotPlan(QStringLiteral("%1 has broken replication; fix that first: %2 (%3)")
-                          .arg(nameOf(master), applierFailed ? link.lastSqlError : link.lastIoError)
-                          .arg(applierFailed ? link.lastSqlErrno : link.lastIoErrno));
+    return cannotPlan(u"replication-error", QStringLiteral("%1 has broken replication; fix that first: %2 (%3)"),
+                      {nameOf(master), applierFailed ? link.lastSqlError : link.lastIoError,
+                       QString::number(applierFailed ? link.lastSqlErrno : link.lastIoErrno)});
 }
 
 /// The nearest Galera node among `key` and the servers above it: the one that has numbered their transactions.
@@ -220,8 +220,9 @@ Status answersNow(const Server &server)
     if (server.observation.valid())
         return Done{};
     const QString error = server.observation.errorText;
-    return cannotPlan(error.isEmpty() ? QStringLiteral("%1 does not respond").arg(nameOf(server))
-                                      : QStringLiteral("%1 does not respond: %2").arg(nameOf(server), error));
+    return error.isEmpty()
+        ? cannotPlan(u"unreachable", QStringLiteral("%1 does not respond"), {nameOf(server)})
+        : cannotPlan(u"unreachable", QStringLiteral("%1 does not respond: %2"), {nameOf(server), error});
 }
 
 Status knowsItsPlace(const Instance &server, const Instance &master)
@@ -232,10 +233,10 @@ Status knowsItsPlace(const Instance &server, const Instance &master)
     if (countingBetween(server, master) != GtidUse::None || (isItsReplica && master.readOnly))
         return Done{};
     return cannotPlan(
-               QStringLiteral("without GTIDs on both nothing shows where %1 would continue below %2, and what was "
-                              "written meanwhile would be missing: rebuild it from there (rebuild -i %1)")
-                   .arg(server.key.toString(), master.key.toString()))
-        .because(u"needs-rebuild");
+        u"needs-rebuild",
+        QStringLiteral("without GTIDs on both nothing shows where %1 would continue below %2, and what was "
+                       "written meanwhile would be missing: rebuild it from there (rebuild -i %1)"),
+        {server.key.toString(), master.key.toString()});
 }
 
 /// The error for moving a server that has no master.
@@ -243,12 +244,14 @@ static Error notBelowAnybody(const FleetSnapshot &fleet, const Server &server, c
 {
     if (mastersAbove(fleet, master.key()).contains(server.key()))
         return cannotPlan(
+            u"no-source",
             QStringLiteral("%1 has no master, so it cannot be moved; to put another server in its place, run a "
-                           "switchover")
-                .arg(nameOf(server)));
+                           "switchover"),
+            {nameOf(server)});
     return cannotPlan(
-        QStringLiteral("%1 has no master, so it cannot be moved; to let it replicate from %2: rejoin -i %1 -d %2")
-            .arg(nameOf(server), nameOf(master)));
+        u"needs-rejoin",
+        QStringLiteral("%1 has no master, so it cannot be moved; to let it replicate from %2: rejoin -i %1 -d %2"),
+        {nameOf(server), nameOf(master)});
 }
 
 Status mayMoveBelow(const FleetSnapshot &fleet, const Server &replica, const Server &master, const Policy &policy)
@@ -259,23 +262,25 @@ Status mayMoveBelow(const FleetSnapshot &fleet, const Server &replica, const Ser
         return notBelowAnybody(fleet, replica, master);
     if (x.group.isMember() && x.group.memberRole != u"PRIMARY")
         return cannotPlan(
-            QStringLiteral("%1 is a secondary of a replication group, which decides which server it replicates from")
-                .arg(nameOf(replica)));
+            u"group-secondary",
+            QStringLiteral("%1 is a secondary of a replication group, which decides which server it replicates from"),
+            {nameOf(replica)});
     if (x.group.isMember() && x.group.name == master.instance.group.name)
-        return cannotPlan(
-            QStringLiteral("%1 and %2 are members of one replication group").arg(nameOf(replica), nameOf(master)));
+        return cannotPlan(u"same-group", QStringLiteral("%1 and %2 are members of one replication group"),
+                          {nameOf(replica), nameOf(master)});
     BATON_CHECK(answersNow(master));
     if (mastersAbove(fleet, master.key()).contains(replica.key()))
         return cannotPlan(
-            QStringLiteral("%1 replicates from %2, directly or through others: that would be a replication loop")
-                .arg(nameOf(master), nameOf(replica)));
+            u"replication-loop",
+            QStringLiteral("%1 replicates from %2, directly or through others: that would be a replication loop"),
+            {nameOf(master), nameOf(replica)});
     BATON_CHECK(handsOn(master));
     BATON_CHECK(checkHasOwnTransactions(replica, master.instance));
     for (const Replication &link : x.otherChannels) {
         const ServerPtr other = fleet.find(link.master);
         if (other && other->clusterName == master.clusterName)
-            return cannotPlan(QStringLiteral("%1 has everything that %2 has already, by its %3")
-                                  .arg(nameOf(replica), nameOf(master), describeChannel(link)));
+            return cannotPlan(u"nothing-to-fetch", QStringLiteral("%1 has everything that %2 has already, by its %3"),
+                              {nameOf(replica), nameOf(master), describeChannel(link)});
     }
     return canReplicateFrom(replica, master, policy);
 }

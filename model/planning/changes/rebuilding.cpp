@@ -38,25 +38,30 @@ Status checkIsIdle(const Change &change)
     const Instance &server = change.server->instance;
     BATON_CHECK(answersNow(*change.server));
     if (server.group.isMember())
-        return cannotPlan(QStringLiteral("%1 is a member of a replication group, which copies its members itself")
-                              .arg(change.name()));
+        return cannotPlan(u"group-member",
+                          QStringLiteral("%1 is a member of a replication group, which copies its members itself"),
+                          {change.name()});
     if (const InstanceKey &above = server.replication.master;
         above.isValid() && !successorOfMaster(change.fleet, *change.server) && !isBrokenReplica(change))
-        return cannotPlan(QStringLiteral("%1 replicates from %2. If it is to be rebuilt all the same, detach it first: "
-                                         "detach-replica -i %1")
-                              .arg(change.name(), above.toString()));
+        return cannotPlan(u"has-source",
+                          QStringLiteral("%1 replicates from %2. If it is to be rebuilt all the same, detach it first: "
+                                         "detach-replica -i %1"),
+                          {change.name(), above.toString()});
     const QList<ServerPtr> below = change.fleet.replicasOf(change.server->key());
     if (!below.isEmpty() && isWritableMaster(*change.server))
-        return cannotPlan(
-            QStringLiteral("%1 is the master. To rebuild it, switch over to another server first").arg(change.name()));
+        return cannotPlan(u"is-master",
+                          QStringLiteral("%1 is the master. To rebuild it, switch over to another server first"),
+                          {change.name()});
     if (!below.isEmpty())
-        return cannotPlan(QStringLiteral("%1 has replicas, %2 among them; give them another master first: "
-                                         "relocate-replicas -i %1 -d HOST:PORT")
-                              .arg(change.name(), below.first()->key().toString()));
+        return cannotPlan(u"has-replicas",
+                          QStringLiteral("%1 has replicas, %2 among them; give them another master first: "
+                                         "relocate-replicas -i %1 -d HOST:PORT"),
+                          {change.name(), below.first()->key().toString()});
     if (!server.readOnly)
-        return cannotPlan(QStringLiteral("%1 accepts writes, which would be lost. If nobody needs them, make it "
-                                         "read-only first: set-read-only -i %1")
-                              .arg(change.name()));
+        return cannotPlan(u"writable",
+                          QStringLiteral("%1 accepts writes, which would be lost. If nobody needs them, make it "
+                                         "read-only first: set-read-only -i %1"),
+                          {change.name()});
     return Done{};
 }
 
@@ -67,10 +72,12 @@ Status mayGive(const Change &change, const Server &donor)
     if (!change.policy.hasHooksToRebuild)
         BATON_CHECK(canClone(change.server->instance, donor.instance));
     if (!donor.instance.gtidErrant.isEmpty())
-        return cannotPlan(QStringLiteral("%1 has errant transactions, which its copy would have as well: %2")
-                              .arg(donor.key().toString(), donor.instance.gtidErrant));
+        return cannotPlan(u"errant-donor",
+                          QStringLiteral("%1 has errant transactions, which its copy would have as well: %2"),
+                          {donor.key().toString(), donor.instance.gtidErrant});
     if (leavesOutData(donor.instance))
-        return cannotPlan(QStringLiteral("%1 filters out part of the data").arg(donor.key().toString()));
+        return cannotPlan(u"filtered-donor", QStringLiteral("%1 filters out part of the data"),
+                          {donor.key().toString()});
     return Done{};
 }
 
@@ -103,9 +110,9 @@ Result<ServerPtr> chooseDonor(const Change &change, const ServerPtr &master)
     if (!replicas.isEmpty())
         return replicas.first();
     BATON_CHECK(mayGive(change, *master));
-    change.writer.plan().warnings << QStringLiteral(
-                                         "no replica of %1 can give the copy, so that server does, beside its work")
-                                         .arg(master->key().toString());
+    change.writer.plan().warn(
+        u"master-is-donor", QStringLiteral("no replica of %1 can give the copy, so that server does, beside its work"),
+        {master->key().toString()});
     return master;
 }
 
@@ -120,10 +127,11 @@ Status checkDonorCommits(const Change &change, const Server &donor)
         return Done{};
     const QString name = donor.key().toString();
     if (!record) {
-        change.writer.plan().warnings
-            << QStringLiteral(
-                   "no replica acknowledges the commits of %1, so the copy can hang until its semi-sync timeout")
-                   .arg(name);
+        change.writer.plan().warn(
+            u"copy-may-hang",
+            QStringLiteral(
+                "no replica acknowledges the commits of %1, so the copy can hang until its semi-sync timeout"),
+            {name});
         return Done{};
     }
     const QString why =
@@ -131,8 +139,8 @@ Status checkDonorCommits(const Change &change, const Server &donor)
                        "forever. Set Durability to lossless and reload, rebuild %2, and then set strict again")
             .arg(name, change.name());
     if (!change.policy.hasHooksToRebuild) // a clone deletes the server's data first
-        return cannotPlan(why);
-    change.writer.plan().warnings << QStringLiteral("if the hooks copy a running server: %1").arg(why);
+        return cannotPlan(u"cannot-copy", QStringLiteral("%1"), {why});
+    change.writer.plan().warn(u"hooks-may-fail", QStringLiteral("if the hooks copy a running server: %1"), {why});
     return Done{};
 }
 
@@ -160,8 +168,9 @@ Result<ServerPtr> masterToFollow(const Change &change)
     if (const ServerPtr successor = successorOf(change.fleet, change.server->key()))
         return successor;
     return cannotPlan(
-        QStringLiteral("no server is known to have taken over from %1; name the server to be copied: -d HOST:PORT")
-            .arg(change.name()));
+        u"no-successor",
+        QStringLiteral("no server is known to have taken over from %1; name the server to be copied: -d HOST:PORT"),
+        {change.name()});
 }
 
 /// Whether the GTIDs prove that a server cannot follow `master`: it has errant transactions, has lost some of its own, or the logs that it
@@ -196,19 +205,21 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
         if (hasSkipped(*change.server) || isBrokenReplica(change)
             || !checkHasOwnTransactions(*change.server, master->instance).ok())
             return QString();
-        plan.warnings << QStringLiteral(
-                             "%1 has nothing that %2 lacks, and can replicate from it as it is, unless the binary "
-                             "logs that it needs are gone: rejoin -i %1")
-                             .arg(change.name(), master->key().toString());
+        plan.warn(u"rebuild-not-needed",
+                  QStringLiteral("%1 has nothing that %2 lacks, and can replicate from it as it is, unless the binary "
+                                 "logs that it needs are gone: rejoin -i %1"),
+                  {change.name(), master->key().toString()});
         return QString();
     }
     plan.knownLoss = own ? own->count : 0;
     plan.unknownLoss = own ? QString() : QStringLiteral("the two servers cannot be compared by GTID");
-    plan.warnings << (own ? QStringLiteral("the rebuild deletes %2 that only %1 has: %3")
-                                .arg(change.name(), transactionsText(own->count), own->gtids)
-                          : QStringLiteral(
-                                "everything on %1 will be gone, and Baton cannot tell what only that server has")
-                                .arg(change.name()));
+    if (own)
+        plan.warn(u"deletes-own", QStringLiteral("the rebuild deletes %2 that only %1 has: %3"),
+                  {change.name(), transactionsText(own->count), own->gtids});
+    else
+        plan.warn(u"deletes-unknown",
+                  QStringLiteral("everything on %1 will be gone, and Baton cannot tell what only that server has"),
+                  {change.name()});
     return own ? own->gtids : QString();
 }
 
@@ -255,11 +266,12 @@ Status canClone(const Instance &server, const Instance &donor)
     for (const Instance *one : {&server, &donor}) {
         if (!one->version.isMySqlFamily() || !one->version.isAtLeast(8, 0, 17))
             return cannotPlan(
+                u"no-clone",
                 QStringLiteral("%1 runs %2, and only MySQL 8.0.17 and later can copy each other. Set "
-                               "RebuildOldMasterProcesses to what copies it, or do that by hand, and then: rejoin")
-                    .arg(one->key.toString(), one->version.text()));
+                               "RebuildOldMasterProcesses to what copies it, or do that by hand, and then: rejoin"),
+                {one->key.toString(), one->version.text()});
         if (!one->supportsMySqlGtid())
-            return cannotPlan(QStringLiteral("%1 has no GTIDs: gtid_mode is off").arg(one->key.toString()));
+            return cannotPlan(u"no-gtid", QStringLiteral("%1 has no GTIDs: gtid_mode is off"), {one->key.toString()});
     }
     // Since 8.0.37 a copy goes from any release of a series to any other one. (MySQL 8.0 manual, "Clone Plugin Limitations".)
     const bool anyRelease = server.version.isAtLeast(8, 0, 37) && donor.version.isAtLeast(8, 0, 37);
@@ -267,8 +279,9 @@ Status canClone(const Instance &server, const Instance &donor)
     if (sameSeries && (anyRelease || server.version.patch() == donor.version.patch()))
         return Done{};
     return cannotPlan(
-        QStringLiteral("%1 runs %2 and %3 runs %4: a copy needs the same series, and before 8.0.37 the same release")
-            .arg(server.key.toString(), server.version.text(), donor.key.toString(), donor.version.text()));
+        u"clone-versions",
+        QStringLiteral("%1 runs %2 and %3 runs %4: a copy needs the same series, and before 8.0.37 the same release"),
+        {server.key.toString(), server.version.text(), donor.key.toString(), donor.version.text()});
 }
 
 Status rebuild(const Change &change)
@@ -278,8 +291,9 @@ Status rebuild(const Change &change)
     BATON_CHECK(answersNow(*master));
     BATON_CHECK(canReplicateFrom(*change.server, *master, change.policy));
     if (change.order.orderer != Orderer::Person && !needsCopy(*change.server, master))
-        return cannotPlan(
-            QStringLiteral("nothing proves that %1 needs a rebuild, so Baton does not start one").arg(change.name()));
+        return cannotPlan(u"rebuild-unproven",
+                          QStringLiteral("nothing proves that %1 needs a rebuild, so Baton does not start one"),
+                          {change.name()});
     BATON_TRY(lost, nameLoss(change, master));
     BATON_TRY(donor, chooseDonor(change, master));
     BATON_CHECK(checkDonorCommits(change, *donor));

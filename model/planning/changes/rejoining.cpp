@@ -24,8 +24,10 @@ Result<ServerPtr> newMaster(const Change &change)
         return successor;
     if (const ServerPtr successor = successorOf(change.fleet, change.server->key()))
         return successor;
-    return cannotPlan(QStringLiteral("no server is known to have taken over from %1; name the new master: -d HOST:PORT")
-                          .arg(change.name()));
+    return cannotPlan(
+        u"no-successor",
+        QStringLiteral("no server is known to have taken over from %1; name the new master: -d HOST:PORT"),
+        {change.name()});
 }
 
 /// An error when `master` gets its data from `former`. A successor that hooks have promoted may still name its old master: it takes
@@ -38,8 +40,9 @@ Status checkMakesNoRing(const FleetSnapshot &fleet, const InstanceKey &former, c
             break;
         if (above == former)
             return cannotPlan(
-                QStringLiteral("%1 replicates from %2, directly or through others: that would be a replication loop")
-                    .arg(master.toString(), former.toString()));
+                u"replication-loop",
+                QStringLiteral("%1 replicates from %2, directly or through others: that would be a replication loop"),
+                {master.toString(), former.toString()});
         below = fleet.find(above);
     }
     return Done{};
@@ -89,27 +92,27 @@ Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
         former.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({withWaitingCommits(master, former)}, former);
     if (former.gtidExecuted.isEmpty() && countingBetween(former, master->instance) != GtidUse::None)
         return cannotPlan(
-                   QStringLiteral(
-                       "%1 has no transactions, and the binary logs of %2 may not hold all its data: rebuild -i %1")
-                       .arg(name, above))
-            .because(u"needs-rebuild");
+            u"needs-rebuild",
+            QStringLiteral(
+                "%1 has no transactions, and the binary logs of %2 may not hold all its data: rebuild -i %1"),
+            {name, above});
     if (!own)
         return cannotPlan(
-                   QStringLiteral(
-                       "without GTIDs Baton cannot tell whether %1 has more than %2: rebuild it from there: rebuild -i %1")
-                       .arg(name, above))
-            .because(u"needs-rebuild");
+            u"needs-rebuild",
+            QStringLiteral(
+                "without GTIDs Baton cannot tell whether %1 has more than %2: rebuild it from there: rebuild -i %1"),
+            {name, above});
     if (own->count > 0)
         return cannotPlan(
-                   (former.supportsMySqlGtid()
-                        ? QStringLiteral(
-                            "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether "
-                            "it can save them: rebuild -i %1; or, if their changes may stay on %1 alone: gtid-errant-inject-empty -i %1")
-                        : QStringLiteral(
-                            "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether "
-                            "it can save them: rebuild -i %1"))
-                       .arg(name, above, QString::number(own->count), own->gtids))
-            .because(u"needs-rebuild", {name, above, transactionsText(own->count), own->gtids});
+            u"needs-rebuild",
+            former.supportsMySqlGtid()
+                ? QStringLiteral(
+                    "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether "
+                    "it can save them: rebuild -i %1; or, if their changes may stay on %1 alone: gtid-errant-inject-empty -i %1")
+                : QStringLiteral(
+                    "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether "
+                    "it can save them: rebuild -i %1"),
+            {name, above, QString::number(own->count), own->gtids, transactionsText(own->count)});
     return Done{};
 }
 
@@ -180,8 +183,8 @@ Status rejoin(const Change &change)
     BATON_CHECK(answersNow(former));
     if (isPartlyRebuilt(former)) {
         if (change.order.orderer != Orderer::Person)
-            return cannotPlan(skippedText(former));
-        change.writer.plan().warnings << skippedText(former);
+            return cannotPlan(u"skipped", QStringLiteral("%1"), {skippedText(former)});
+        change.writer.plan().warn(u"skipped", QStringLiteral("%1"), {skippedText(former)});
     }
     if (const InstanceKey &above = former.instance.replication.master; above.isValid() && !above.isDetached()) {
         if (successorOfMaster(change.fleet, former)) {
@@ -190,7 +193,7 @@ Status rejoin(const Change &change)
         }
         if (mayHaveDamagedRelayLog(former.instance))
             return restartFromSource(change);
-        return cannotPlan(QStringLiteral("%1 replicates from %2 already").arg(name, above.toString()));
+        return cannotPlan(u"has-source", QStringLiteral("%1 replicates from %2 already"), {name, above.toString()});
     }
     BATON_TRY(master, newMaster(change));
     BATON_CHECK(answersNow(*master));
@@ -202,12 +205,12 @@ Status rejoin(const Change &change)
     if (!hasNeverWritten(change.fleet, former, master->instance))
         BATON_CHECK(checkHasNothingOfItsOwn(former.instance, master));
     if (const qint64 gone = countUnlogged(master->instance, former.instance); gone > 0)
-        return cannotPlan(QStringLiteral("%2 has purged %3 that %1 lacks. Name a server that has them (-d), or rebuild "
-                                         "it: rebuild -i %1")
-                              .arg(name, master->key().toString(), transactionsText(gone)))
-            .because(u"needs-rebuild");
+        return cannotPlan(u"needs-rebuild",
+                          QStringLiteral("%2 has purged %3 that %1 lacks. Name a server that has them (-d), or rebuild "
+                                         "it: rebuild -i %1"),
+                          {name, master->key().toString(), transactionsText(gone)});
     if (const QString doubt = doubtAboutLogs(master->instance, former.instance); !doubt.isEmpty())
-        return cannotPlan(doubt);
+        return cannotPlan(u"rejoin-in-doubt", QStringLiteral("%1"), {doubt});
     BATON_CHECK(knowsItsPlace(former.instance, master->instance));
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Stop writes"));
@@ -218,7 +221,9 @@ Status rejoin(const Change &change)
     attach.by = accountHolder(change.fleet, master);
     stages.stage(QStringLiteral("End its downtime"));
     stages.step(StepKind::EndDowntime, former.key(), QStringLiteral("It can take over again."), OnFailure::Continue);
-    change.writer.plan().summary = QStringLiteral("Rejoin %1 as a replica of %2, which has taken over from it.")
+    change.writer.plan().summary = (successorOf(change.fleet, former.key())
+                                        ? QStringLiteral("Rejoin %1 as a replica of %2, which has taken over from it.")
+                                        : QStringLiteral("Rejoin %1 as a replica of %2."))
                                        .arg(name, master->key().toString());
     return Done{};
 }

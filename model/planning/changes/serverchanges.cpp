@@ -8,6 +8,7 @@
 #include "model/gtid/transactions.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/changes/rejoining.h"
+#include "model/planning/changes/singlestep.h"
 #include "model/planning/changes/skippedtags.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/failover/donors.h"
@@ -16,7 +17,6 @@
 #include "model/planning/singlemaster.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
-#include "model/text/simpleduration.h"
 #include "model/topology/groups.h"
 #include "model/topology/otherwriters.h"
 #include "model/topology/restoredservers.h"
@@ -25,28 +25,13 @@ namespace baton {
 
 namespace {
 
-constexpr Duration kWriteBudget = 60s; ///< many transactions or binary logs
-
 /// An error unless the server answers and is a replica.
 Status checkReplicates(const Change &change)
 {
     BATON_CHECK(answersNow(*change.server));
     if (change.server->instance.isReplica())
         return Done{};
-    return cannotPlan(QStringLiteral("%1 is not a replica").arg(change.name()));
-}
-
-/// Sets the plan's summary; `%1` in `sentence` stands for the server.
-void say(const Change &change, const QString &sentence)
-{
-    change.writer.plan().summary = sentence.arg(change.name());
-}
-
-/// Adds a stage with a single step on the server that the order names.
-Step &only(const Change &change, const QString &stage, StepKind kind, const QString &why)
-{
-    change.writer.stages().stage(stage);
-    return change.writer.stages().step(kind, change.server->key(), why, OnFailure::Abort);
+    return cannotPlan(u"no-source", QStringLiteral("%1 is not a replica"), {change.name()});
 }
 
 Step &stopThreads(const Change &change, const QString &why)
@@ -67,9 +52,9 @@ Status checkAppliesAtOnce(const Change &change)
     const qint64 delay = change.server->instance.replication.sqlDelay;
     if (delay == 0 || hasAppliedAll(change.server->instance))
         return Done{};
-    return cannotPlan(QStringLiteral("%1 is delayed by %2 s on purpose, and would have to apply everything now")
-                          .arg(change.name())
-                          .arg(delay));
+    return cannotPlan(u"delayed",
+                      QStringLiteral("%1 is delayed by %2 s on purpose, and would have to apply everything now"),
+                      {change.name(), QString::number(delay)});
 }
 
 /// Warns if commits on the master would hang without the acknowledgements of this replica.
@@ -82,12 +67,11 @@ void warnOfMissingAcknowledgements(const Change &change)
     const SemiSync &semiSync = master->instance.semiSync;
     const int needed = std::max(1, semiSync.waitForReplicaCount);
     if (semiSync.clients - 1 < needed)
-        change.writer.plan().warnings
-            << QStringLiteral(
-                   "commits on %1 will wait, because too few semi-sync replicas are left (needed: %2, left: %3)")
-                   .arg(master->key().toString())
-                   .arg(needed)
-                   .arg(std::max(0, semiSync.clients - 1));
+        change.writer.plan().warn(
+            u"semi-sync-will-wait",
+            QStringLiteral(
+                "commits on %1 will wait, because too few semi-sync replicas are left (needed: %2, left: %3)"),
+            {master->key().toString(), QString::number(needed), QString::number(std::max(0, semiSync.clients - 1))});
 }
 
 /// Stops the receiver, and applies everything received.
@@ -97,9 +81,10 @@ Status applyReceived(const Change &change)
     BATON_CHECK(checkAppliesAtOnce(change));
     const Replication &link = change.server->instance.replication;
     if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno != 0 && !hasAppliedAll(change.server->instance))
-        return cannotPlan(QStringLiteral("%1 cannot apply what it has received: %2. Fix that, or skip the transaction: "
-                                         "skip-query -i %1")
-                              .arg(change.name(), link.lastSqlError));
+        return cannotPlan(u"sql-error",
+                          QStringLiteral("%1 cannot apply what it has received: %2. Fix that, or skip the transaction: "
+                                         "skip-query -i %1"),
+                          {change.name(), link.lastSqlError});
     warnOfMissingAcknowledgements(change);
     only(change, QStringLiteral("Stop IO threads"), StepKind::StopReceiver,
          QStringLiteral("What it has received must not change any more."))
@@ -119,9 +104,10 @@ Status checkCanReceiveAgain(const Change &change)
     if (hasAppliedAll(change.server->instance) || (master && answersNow(*master).ok()))
         return Done{};
     return cannotPlan(
+        u"relay-log-needed",
         QStringLiteral(
-            "%1 has received what it has not applied, and its master is unreachable and cannot send it again")
-            .arg(change.name()));
+            "%1 has received what it has not applied, and its master is unreachable and cannot send it again"),
+        {change.name()});
 }
 
 /// MariaDB deletes the relay logs of a replica that uses GTID when it starts after both threads were stopped.
@@ -133,9 +119,11 @@ Status checkMayStartAnew(const Change &change)
         return may;
     if (instance.replication.ioThread == ThreadState::Stopped && forgetsOnRestart(instance))
         return cannotPlan(
-            QStringLiteral("%1; do not start a thread there, because MariaDB would discard it. A failover applies it")
-                .arg(may.error().message));
-    return cannotPlan(QStringLiteral("%1; START SLAVE SQL_THREAD there applies it").arg(may.error().message));
+            u"start-discards-relay-log",
+            QStringLiteral("%1; do not start a thread there, because MariaDB would discard it. A failover applies it"),
+            {may.error().message});
+    return cannotPlan(u"relay-log-unapplied", QStringLiteral("%1; START SLAVE SQL_THREAD there applies it"),
+                      {may.error().message});
 }
 
 Result<qint64> numberGiven(const Change &change, const QString &what)
@@ -159,8 +147,8 @@ Result<GtidSet> errantOf(const Change &change)
 {
     const Instance &instance = change.server->instance;
     const auto refuse = [&](const QString &why) {
-        return cannotPlan(
-            QStringLiteral("%1 will not operate on %2: %3").arg(change.order.command, change.name(), why));
+        return cannotPlan(u"not-applicable", QStringLiteral("%1 will not operate on %2: %3"),
+                          {change.order.command, change.name(), why});
     };
     BATON_CHECK(answersNow(*change.server));
     if (!instance.supportsMySqlGtid())
@@ -180,11 +168,12 @@ Status changeGtidUse(const Change &change, bool on)
     BATON_CHECK(checkReplicates(change));
     const Instance &instance = change.server->instance;
     if (instance.usesGtid() == on)
-        return cannotPlan(on ? QStringLiteral("%1 uses GTID already").arg(change.name())
-                             : QStringLiteral("%1 does not use GTID").arg(change.name()));
+        return cannotPlan(u"gtid-unchanged", QStringLiteral("%1"),
+                          {on ? QStringLiteral("%1 uses GTID already").arg(change.name())
+                              : QStringLiteral("%1 does not use GTID").arg(change.name())});
     const bool has = instance.version.isMariaDb() || instance.supportsMySqlGtid();
     if (on && !has)
-        return cannotPlan(QStringLiteral("%1 has no GTIDs: gtid_mode is off").arg(change.name()));
+        return cannotPlan(u"no-gtid", QStringLiteral("%1 has no GTIDs: gtid_mode is off"), {change.name()});
     BATON_CHECK(applyReceived(change));
     stopThreads(change, QStringLiteral("Its replication settings are changed."));
     only(change, QStringLiteral("Change its replication settings"), StepKind::ChangeGtidUse,
@@ -193,19 +182,6 @@ Status changeGtidUse(const Change &change, bool on)
         .text = on ? QStringLiteral("on") : QStringLiteral("off");
     startAgain(change);
     return Done{};
-}
-
-/// Names a replica that may still need binary logs before `file`; empty when none does.
-QString needsOlderThan(const Change &change, const Coordinates &file)
-{
-    for (const ServerPtr &replica : change.fleet.replicasOf(change.server->key())) {
-        const Coordinates &executed = replica->instance.replication.executed;
-        if (executed.isEmpty() || executed < file || executed == file)
-            return executed.isEmpty()
-                ? QStringLiteral("it is not known how far %1 has applied it").arg(replica->key().toString())
-                : QStringLiteral("%1 has applied it up to %2").arg(replica->key().toString(), executed.toString());
-    }
-    return {};
 }
 
 /// The master that took over from this server and takes writes, if this server replicates from it; else null. Also null for co-masters,
@@ -267,10 +243,11 @@ Status resetReplica(const Change &change)
     BATON_CHECK(applyReceived(change));
     only(change, QStringLiteral("Reset replication"), StepKind::ResetReplication,
          QStringLiteral("It has no master any more."));
-    change.writer.plan().warnings
-        << QStringLiteral("RESET REPLICA ALL deletes its replication account and its binlog position on %1, "
-                          "so this cannot be undone")
-               .arg(change.server->instance.replication.master.toString());
+    change.writer.plan().warn(
+        u"resets-replication",
+        QStringLiteral("RESET REPLICA ALL deletes its replication account and its binlog position on %1, "
+                       "so this cannot be undone"),
+        {change.server->instance.replication.master.toString()});
     return Done{};
 }
 
@@ -280,14 +257,15 @@ Status skipQuery(const Change &change)
     const Replication &link = change.server->instance.replication;
     if (link.sqlThread != ThreadState::Stopped || link.lastSqlErrno == 0)
         return cannotPlan(
-            QStringLiteral("the SQL thread of %1 has not stopped by an error, so there is nothing to skip")
-                .arg(change.name()));
+            u"nothing-to-skip",
+            QStringLiteral("the SQL thread of %1 has not stopped by an error, so there is nothing to skip"),
+            {change.name()});
     BATON_CHECK(checkCanReceiveAgain(change));
     tagAsSkipped(change);
     only(change, QStringLiteral("Skip"), StepKind::SkipTransaction,
          QStringLiteral("Its SQL thread stopped there: %1").arg(link.lastSqlError));
-    change.writer.plan().warnings
-        << QStringLiteral("%1 will lack what it skips, the rest of that transaction too").arg(change.name());
+    change.writer.plan().warn(u"skips", QStringLiteral("%1 will lack what it skips, the rest of that transaction too"),
+                              {change.name()});
     change.writer.plan().unknownLoss = QStringLiteral("Baton does not know which rows the skipped transaction changes");
     BATON_CHECK(startReplica(change));
     // The transaction stays skipped, whether replication then runs or not.
@@ -327,8 +305,9 @@ Status eraseErrant(const Change &change)
     BATON_TRY(errant, errantOf(change));
     const QList<ServerPtr> replicas = change.fleet.replicasOf(change.server->key());
     if (!replicas.isEmpty())
-        return cannotPlan(QStringLiteral("%1 will not operate on %2: it has replicas, which read its binary logs (%3)")
-                              .arg(change.order.command, change.name(), replicas.first()->key().toString()));
+        return cannotPlan(u"binlogs-have-readers",
+                          QStringLiteral("%1 will not operate on %2: it has replicas, which read its binary logs (%3)"),
+                          {change.order.command, change.name(), replicas.first()->key().toString()});
     if (change.server->instance.isReplica())
         stopThreads(change, QStringLiteral("Nothing may be written meanwhile."));
     Step &erase = only(change, QStringLiteral("RESET MASTER (deletes all binlogs)"), StepKind::EraseErrant,
@@ -337,9 +316,10 @@ Status eraseErrant(const Change &change)
     erase.budget = kWriteBudget;
     if (change.server->instance.isReplica())
         startAgain(change);
-    change.writer.plan().warnings << QStringLiteral("all binary logs of %1 are deleted; its data stay as they are, "
-                                                    "what these transactions changed included")
-                                         .arg(change.name());
+    change.writer.plan().warn(u"deletes-binlogs",
+                              QStringLiteral("all binary logs of %1 are deleted; its data stay as they are, "
+                                             "what these transactions changed included"),
+                              {change.name()});
     return Done{};
 }
 
@@ -353,84 +333,20 @@ Status injectEmpty(const Change &change)
     constexpr int kMost = 10'000;
     if (errant.count() > kMost)
         return cannotPlan(
+            u"too-many-errant",
             QStringLiteral("%1 has %2 errant transactions, and more than %3 are too many to be written one by one; "
-                           "gtid-errant-reset-master erases them")
-                .arg(change.name())
-                .arg(errant.count())
-                .arg(kMost));
+                           "gtid-errant-reset-master erases them"),
+            {change.name(), QString::number(errant.count()), QString::number(kMost)});
     change.writer.stages().stage(QStringLiteral("Inject empty transactions"));
     Step &inject = change.writer.stages().step(StepKind::InjectEmpty, master->key(),
                                                QStringLiteral("Every server gets them, and no data change."),
                                                OnFailure::Abort, kWriteBudget);
     inject.text = errant.toString();
-    change.writer.plan().warnings << QStringLiteral(
-                                         "what these transactions changed on %1 stays there, and its replication stops "
-                                         "where others use the same keys: compare its data with its master's")
-                                         .arg(change.name());
-    return Done{};
-}
-
-/// `mysql-bin` of `mysql-bin.000042`.
-QString logStem(const Coordinates &place)
-{
-    return place.file.section(u'.', 0, -2);
-}
-
-Status flushLogs(const Change &change)
-{
-    say(change, QStringLiteral("Flush the binary logs of %1."));
-    BATON_CHECK(answersNow(*change.server));
-    const Coordinates now = change.server->instance.binlog;
-    const Coordinates until{change.order.value, 0};
-    constexpr int kMost = 1000;
-    if (!until.isEmpty()
-        && (logStem(until) != logStem(now) || until.fileNumber() < now.fileNumber()
-            || until.fileNumber() > now.fileNumber() + kMost))
-        return cannotPlan(QStringLiteral("%1 writes to %2 now; name that one or a later one, at most %3 further")
-                              .arg(change.name(), now.file)
-                              .arg(kMost));
-    Step &flush = only(change, QStringLiteral("Flush binary logs"), StepKind::FlushLogs,
-                       QStringLiteral("The operator requested this change."));
-    flush.text = until.file;
-    flush.budget = kWriteBudget;
-    return Done{};
-}
-
-std::optional<Duration> ageOfLogs(const QString &value)
-{
-    const Result<Duration> age = parseSimpleDuration(value);
-    return age.ok() && !value.isEmpty() ? std::optional(*age) : std::nullopt;
-}
-
-Status purgeLogs(const Change &change)
-{
-    say(change, QStringLiteral("Purge binary logs of %1."));
-    BATON_CHECK(answersNow(*change.server));
-    const QString &asked = change.order.value;
-    const std::optional<Duration> age = ageOfLogs(asked);
-    // A log that is closed between this plan and its step must be too young to be deleted.
-    if (age && *age < 1h)
-        return Error{ErrorCode::InvalidArgument,
-                     QStringLiteral("an age of binary logs is 1h or more; to delete younger ones, name a log"), 0};
-    const Coordinates now = change.server->instance.binlog;
-    // Only the server knows how old its logs are, so an age is checked as if it reached up to the newest.
-    const Coordinates first{age || asked == u"latest" ? now.file : asked, 0};
-    if (first.isEmpty())
-        return Error{ErrorCode::InvalidArgument,
-                     QStringLiteral("%1 needs the first binary log that is to stay: -binlog %2, or latest")
-                         .arg(change.order.command, now.file),
-                     0};
-    if (logStem(first) != logStem(now) || first.fileNumber() > now.fileNumber())
-        return cannotPlan(
-            QStringLiteral("%1 has no binary log %2; its newest is %3").arg(change.name(), first.file, now.file));
-    const QString needed = change.order.force ? QString() : needsOlderThan(change, first);
-    if (!needed.isEmpty())
-        return cannotPlan(QStringLiteral("a replica may need what is before %1: %2").arg(first.file, needed));
-    Step &purge = only(change, QStringLiteral("Purge binary logs"), StepKind::PurgeLogs,
-                       age ? QStringLiteral("Those written to within the last %1 stay.").arg(asked)
-                           : QStringLiteral("%1 is the first one that stays.").arg(first.file));
-    purge.text = age ? asked : first.file;
-    purge.budget = kWriteBudget;
+    change.writer.plan().warn(
+        u"errant-rows-stay",
+        QStringLiteral("what these transactions changed on %1 stays there, and its replication stops "
+                       "where others use the same keys: compare its data with its master's"),
+        {change.name()});
     return Done{};
 }
 
@@ -443,9 +359,9 @@ Status makeReadOnly(const Change &change)
         .text = change.order.value == kWithSuperReadOnly ? kWithSuperReadOnly : QString();
     if (!change.server->instance.isReplica() && !change.server->instance.readOnly) {
         change.writer.plan().outage = kUntilEnded;
-        change.writer.plan().warnings << QStringLiteral(
-                                             "nobody can write until somebody allows it again: set-writeable -i %1")
-                                             .arg(change.name());
+        change.writer.plan().warn(
+            u"stops-writes", QStringLiteral("nobody can write until somebody allows it again: set-writeable -i %1"),
+            {change.name()});
     }
     return Done{};
 }
@@ -457,9 +373,10 @@ void endDoubt(const Change &change)
         kUnverifiedTag.toString();
     const ServerPtr other = change.fleet.find(newMasterAtBackup(change.server->marks));
     if (other && !other->instance.readOnly)
-        change.writer.plan().warnings
-            << QStringLiteral("%1 had replaced %2 when the restored backup was made, and is writable too")
-                   .arg(other->key().toString(), change.name());
+        change.writer.plan().warn(
+            u"writable-since-restore",
+            QStringLiteral("%1 had replaced %2 when the restored backup was made, and is writable too"),
+            {other->key().toString(), change.name()});
 }
 
 static Status checkMayBeWritable(const Change &change)
@@ -467,27 +384,32 @@ static Status checkMayBeWritable(const Change &change)
     BATON_CHECK(notFenced(*change.server));
     if (isLostInRecovery(change.server->marks) && hasOwnDowntime(change.server->marks))
         return cannotPlan(
-            QStringLiteral("%1 was replaced in a recovery, and two masters would accept writes. If it is to be used "
-                           "again all the same, end its downtime, and then lost-in-recovery: end-downtime -i %1, twice")
-                .arg(change.name()));
+            u"replaced-in-recovery",
+            QStringLiteral(
+                "%1 was replaced in a recovery, and two masters would accept writes. If it is to be used "
+                "again all the same, end its downtime, and then lost-in-recovery: end-downtime -i %1, twice"),
+            {change.name()});
     if (isLostInRecovery(change.server->marks))
         return cannotPlan(
+            u"replaced-in-recovery",
             QStringLiteral("%1 was replaced in a recovery, and two masters would accept writes. If it is to be used "
-                           "again all the same, end its downtime first: end-downtime -i %1")
-                .arg(change.name()));
+                           "again all the same, end its downtime first: end-downtime -i %1"),
+            {change.name()});
     const ServerPtr successor = followedSuccessor(change);
     if (successor && !successor->observation.valid())
         return cannotPlan(
+            u"successor-unreachable",
             QStringLiteral("%1 was the master before %2, which does not respond and may accept writes. To replace "
-                           "%2: recover -i %2")
-                .arg(change.name(), successor->key().toString()));
+                           "%2: recover -i %2"),
+            {change.name(), successor->key().toString()});
     if (successor)
         return cannotPlan(
+            u"successor-writable",
             QStringLiteral(
                 "%1 was the master before %2, which accepts writes, and two masters would. To make it the "
                 "master again, switch over to it: graceful-master-takeover-auto -i %2 -d %1; to use it apart, "
-                "reset its replication first: reset-replica -i %1")
-                .arg(change.name(), successor->key().toString()));
+                "reset its replication first: reset-replica -i %1"),
+            {change.name(), successor->key().toString()});
     return Done{};
 }
 
@@ -500,22 +422,22 @@ Status makeWriteable(const Change &change)
         BATON_CHECK(isOnlyMaster);
         change.writer.plan().peers = peersBelow(cluster, change.server->key());
     } else if (!isOnlyMaster.ok()) {
-        change.writer.plan().warnings << isOnlyMaster.error().message;
+        change.writer.plan().warn(isOnlyMaster.error());
     } else {
         for (const InstanceKey &other : otherWriters(change.fleet, cluster))
-            change.writer.plan().warnings
-                << QStringLiteral("%1 accepts writes too, so there will be two masters (split brain)")
-                       .arg(other.toString());
+            change.writer.plan().warn(
+                u"split-brain", QStringLiteral("%1 accepts writes too, so there will be two masters (split brain)"),
+                {other.toString()});
     }
     if (const Status complete = checkHasSentTransactions(cluster, *change.server); !complete.ok()) {
         if (change.order.orderer != Orderer::Person)
             return complete;
-        change.writer.plan().warnings << complete.error().message;
+        change.writer.plan().warn(complete.error());
     }
     if (const QString why = whyLossIsHidden(cluster, *change.server); !why.isEmpty())
         change.writer.plan().unknownLoss = why;
     if (const Status outside = checkOutsideGroup(change.server->instance); !outside.ok())
-        change.writer.plan().warnings << outside.error().message;
+        change.writer.plan().warn(outside.error());
     say(change, QStringLiteral("Make %1 writable."));
     BATON_CHECK(answersNow(*change.server));
     writeSemiSyncRestore(change.writer.stages(), cluster, *change.server);
@@ -526,9 +448,12 @@ Status makeWriteable(const Change &change)
     for (const InstanceKey &above : mastersAbove(change.fleet, change.server->key())) {
         if (const ServerPtr master = change.fleet.find(above);
             master && master != change.server && !master->instance.readOnly)
-            change.writer.plan().warnings
-                << QStringLiteral("its master %1 accepts writes as well: what is written on %2 is only there")
-                       .arg(master->key().toString(), change.name());
+            change.writer.plan().warn(
+                u"source-writable",
+                !master->observation.valid()
+                    ? QStringLiteral("its master %1 does not respond, and may still accept writes")
+                    : QStringLiteral("its master %1 accepts writes as well: what is written on %2 is only there"),
+                {master->key().toString(), change.name()});
     }
     return Done{};
 }
@@ -538,7 +463,7 @@ Status changeSemiSync(const Change &change)
     BATON_CHECK(answersNow(*change.server));
     const SemiSync &semiSync = change.server->instance.semiSync;
     if (!semiSync.available)
-        return cannotPlan(QStringLiteral("%1 has no semi-sync: install its plugin").arg(change.name()));
+        return cannotPlan(u"no-semi-sync", QStringLiteral("%1 has no semi-sync: install its plugin"), {change.name()});
     const bool on = change.order.command.startsWith(u"enable");
     const bool ofMaster = change.order.command.endsWith(u"master");
     // A replica must be able to end its own waiting, which would block its SQL thread.
@@ -546,10 +471,11 @@ Status changeSemiSync(const Change &change)
     const ServerPtr master = source ? source : change.server;
     if (const DurabilityRecord *record = durabilityOf(*master); record && (!source || !ofMaster))
         return cannotPlan(
+            u"semi-sync-managed",
             QStringLiteral(
                 "Baton manages semi-sync for %1, because its cluster has the durability policy %2. To keep a replica from "
-                "acknowledging, give it priority 0 with DetectSemiSyncEnforcedQuery; to manage semi-sync yourself, set Durability to unmanaged")
-                .arg(master->key().toString(), toString(record->policy)));
+                "acknowledging, give it priority 0 with DetectSemiSyncEnforcedQuery; to manage semi-sync yourself, set Durability to unmanaged"),
+            {master->key().toString(), toString(record->policy)});
     if (!on && !ofMaster)
         warnOfMissingAcknowledgements(change);
     say(change,
@@ -560,11 +486,11 @@ Status changeSemiSync(const Change &change)
                   : QStringLiteral("As replica: whether it acknowledges what it receives."))
         .text = QStringLiteral("%1 %2").arg(ofMaster ? u"master" : u"replica", on ? u"on" : u"off");
     if (on && ofMaster && semiSync.clients < std::max(1, semiSync.waitForReplicaCount))
-        change.writer.plan().warnings
-            << QStringLiteral(
-                   "commits will wait, because there are too few semi-sync replicas (connected: %1, needed: %2)")
-                   .arg(semiSync.clients)
-                   .arg(std::max(1, semiSync.waitForReplicaCount));
+        change.writer.plan().warn(
+            u"too-few-semi-sync-replicas",
+            QStringLiteral(
+                "commits will wait, because there are too few semi-sync replicas (connected: %1, needed: %2)"),
+            {QString::number(semiSync.clients), QString::number(std::max(1, semiSync.waitForReplicaCount))});
     return Done{};
 }
 

@@ -53,8 +53,8 @@ inline void inheritSkippedTag(ChangeWriter &writer, const QList<ServerPtr> &move
                 continue;
             putSkippedTag(writer.stages(), key,
                           isPartlyRebuilt(source) ? QString() : source.marks.tags.value(kSkippedTag.toString()));
-            writer.plan().warnings
-                << QStringLiteral("%1 gets the tag baton-skipped, because %2").arg(key.toString(), skippedText(source));
+            writer.plan().warn(u"gets-skipped-tag", QStringLiteral("%1 gets the tag baton-skipped, because %2"),
+                               {key.toString(), skippedText(source)});
         }
     }
 }

@@ -78,8 +78,8 @@ Status canGoBelow(const FleetSnapshot &fleet, const Server &replica, const Serve
     const MethodChoice choice = chooseMethod(fleet, replica, master, policy);
     if (choice.method != MoveMethod::None)
         return Done{};
-    return cannotPlan(QStringLiteral("%1 cannot continue below %2. %3")
-                          .arg(replica.key().toString(), master.key().toString(), choice.obstacle()));
+    return cannotPlan(u"cannot-move", QStringLiteral("%1 cannot continue below %2. %3"),
+                      {replica.key().toString(), master.key().toString(), choice.obstacle()});
 }
 
 /// Which replica goes below which master, and what is in the way for those that cannot be placed.
@@ -152,11 +152,12 @@ Status accountForReplicas(Plan &plan, const Placing &placing, const QList<Server
             obstacles << obstacle;
     }
     if (placing.below().isEmpty())
-        return cannotPlan(replicas.isEmpty() ? QStringLiteral("%1 has no replicas that need another master").arg(failed)
-                                             : QStringLiteral("no replica of %1 can be given another master: %2")
-                                                   .arg(failed, obstacles.join(QStringLiteral("; "))));
+        return replicas.isEmpty()
+            ? cannotPlan(u"no-replicas", QStringLiteral("%1 has no replicas that need another master"), {failed})
+            : cannotPlan(u"no-new-source", QStringLiteral("no replica of %1 can be given another master: %2"),
+                         {failed, obstacles.join(QStringLiteral("; "))});
     for (const QString &obstacle : std::as_const(obstacles))
-        plan.warnings << QStringLiteral("left where it is: %1").arg(obstacle);
+        plan.warn(u"not-moved", QStringLiteral("left where it is: %1"), {obstacle});
     return Done{};
 }
 
@@ -214,7 +215,7 @@ Result<Plan> planDeadIntermediate(const Cluster &cluster, const InstanceKey &fai
         return Error{ErrorCode::NotFound,
                      QStringLiteral("%1 is not known in cluster %2").arg(failed.toString(), cluster.name)};
     if (server->observation.valid() && server->instance.group.isOnline())
-        return cannotPlan(QStringLiteral("%1 is online in its group").arg(failed.toString()));
+        return cannotPlan(u"group-member", QStringLiteral("%1 is online in its group"), {failed.toString()});
     if (feederOf(cluster, *server).isValid()
         && !server->instance.belongsToGroup()) // no other server of its tree has the data that it replicated
         return planDeadMaster(cluster, failed, policy, phase, terms);
@@ -223,8 +224,8 @@ Result<Plan> planDeadIntermediate(const Cluster &cluster, const InstanceKey &fai
     if (terms.successor.isValid()) {
         masters = {fleet.find(terms.successor)};
         if (!masters.first())
-            return cannotPlan(
-                QStringLiteral("%1 is not in the cluster of %2").arg(terms.successor.toString(), failed.toString()));
+            return cannotPlan(u"other-cluster", QStringLiteral("%1 is not in the cluster of %2"),
+                              {terms.successor.toString(), failed.toString()});
     }
     const QList<ServerPtr> replicas = cutOffReplicas(cluster, *server);
     if (replicas.contains(fleet.find(terms.successor)))

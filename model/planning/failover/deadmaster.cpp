@@ -58,21 +58,23 @@ Result<Candidate> chooseSuccessor(const FailoverCase &c)
     const InstanceKey &mustPromote = c.terms.successor;
     const QString failed = c.failed->key().toString();
     if (c.candidates.isEmpty())
-        return cannotPlan(QStringLiteral("%1 has no replicas that could take over").arg(failed));
+        return cannotPlan(u"no-replicas", QStringLiteral("%1 has no replicas that could take over"), {failed});
     if (!mustPromote.isValid()) {
         if (c.candidates.first().eligible)
             return c.candidates.first();
-        return cannotPlan(QStringLiteral("no replica of %1 can take over: %2").arg(failed, reasonsOf(c.candidates)));
+        return cannotPlan(u"no-candidate", QStringLiteral("no replica of %1 can take over: %2"),
+                          {failed, reasonsOf(c.candidates)});
     }
     for (const Candidate &candidate : c.candidates) {
         if (candidate.server->key() != mustPromote)
             continue;
         if (candidate.eligible)
             return candidate;
-        return cannotPlan(
-            QStringLiteral("%1 cannot take over from %2: %3").arg(mustPromote.toString(), failed, candidate.why));
+        return cannotPlan(u"unfit-candidate", QStringLiteral("%1 cannot take over from %2: %3"),
+                          {mustPromote.toString(), failed, candidate.why});
     }
-    return cannotPlan(QStringLiteral("%1 is not a direct replica of %2").arg(mustPromote.toString(), failed));
+    return cannotPlan(u"not-direct-replica", QStringLiteral("%1 is not a direct replica of %2"),
+                      {mustPromote.toString(), failed});
 }
 
 /// Whether the successor has every acknowledged transaction, because the master lives but cannot write, and the successor's receiver was
@@ -107,11 +109,10 @@ Status checkSiblingsCanFollow(const FailoverCase &c)
     if (stranded.isEmpty())
         return Done{};
     return cannotPlan(
-               QStringLiteral(
-                   "%1 replicates without GTID, so %2 could not be attached to it; set up GTID replication, or "
-                   "Pseudo-GTID (PseudoGTIDPattern), or promote it without them: recover -i %3")
-                   .arg(c.successor->key().toString(), stranded.join(QStringLiteral(", ")), c.failed->key().toString()))
-        .because(u"strands-replicas", {c.successor->key().toString(), stranded.join(u", ")});
+        u"strands-replicas",
+        QStringLiteral("%1 replicates without GTID, so %2 could not be attached to it; set up GTID replication, or "
+                       "Pseudo-GTID (PseudoGTIDPattern), or promote it without them: recover -i %3"),
+        {c.successor->key().toString(), stranded.join(QStringLiteral(", ")), c.failed->key().toString()});
 }
 
 Status checkApplied(const FailoverCase &c, PlanPhase phase)
@@ -120,8 +121,9 @@ Status checkApplied(const FailoverCase &c, PlanPhase phase)
         || hasAppliedAll(c.successor->instance))
         return Done{};
     return cannotPlan(
-        QStringLiteral("%1 has not applied everything it received (FailMasterPromotionIfSQLThreadNotUpToDate)")
-            .arg(c.successor->key().toString()));
+        u"candidate-not-applied",
+        QStringLiteral("%1 has not applied everything it received (FailMasterPromotionIfSQLThreadNotUpToDate)"),
+        {c.successor->key().toString()});
 }
 
 /// Whether the tree takes no writes itself: its root only hands on what it replicates from a master outside the cluster.
@@ -133,7 +135,9 @@ bool isOnlyFed(const FailoverCase &c)
 /// In such a tree a successor is useless unless it can replicate from that master, too.
 Status checkFeed(const FailoverCase &c)
 {
-    return isOnlyFed(c) && !feedObstacle(c).isEmpty() ? cannotPlan(feedsLeftToPeople(c).first()) : Status(Done{});
+    return isOnlyFed(c) && !feedObstacle(c).isEmpty()
+        ? cannotPlan(u"channels-left", QStringLiteral("%1"), {feedsLeftToPeople(c).first()})
+        : Status(Done{});
 }
 
 void writeLookAgain(PlanWriter &writer, const FailoverCase &c)
@@ -477,7 +481,7 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
     nameChannels(plan, [&c](const InstanceKey &key) { return c.cluster.find(key); });
     enforceSemiSync(plan, c.cluster, c.policy);
     plan.summary = summaryOf(plan);
-    plan.warnings = warningsOf(plan, c);
+    addWarnings(plan, c);
     return plan;
 }
 
@@ -493,8 +497,9 @@ Status checkAsConfirmed(const Plan &confirmed, const Plan &revision)
 {
     if (revision.knownLoss <= confirmed.knownLoss)
         return Done{};
-    return cannotPlan(QStringLiteral("promoting %1 would now lose %2, more than the confirmed plan said")
-                          .arg(confirmed.successor.toString(), transactionsText(revision.knownLoss)));
+    return cannotPlan(u"loss-has-grown",
+                      QStringLiteral("promoting %1 would now lose %2, more than the confirmed plan said"),
+                      {confirmed.successor.toString(), transactionsText(revision.knownLoss)});
 }
 
 /// A failover queries the binlog filters at its checkpoint. Until then, and in a preview, the recorded ones count.
@@ -540,8 +545,8 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
         BATON_CHECK(checkOutsideGroup(server->instance));
     FailoverCase c{cluster, policy, terms, server, cluster.replicasOf(failed), {}, {}, {}, {}};
     if (c.failed->instance.replication.master.isValid() && !other && !feederOf(cluster, *server).isValid()) {
-        return cannotPlan(QStringLiteral("%1 replicates from %2; this recovery is for masters")
-                              .arg(failed.toString(), c.failed->instance.replication.master.toString()));
+        return cannotPlan(u"has-source", QStringLiteral("%1 replicates from %2; this recovery is for masters"),
+                          {failed.toString(), c.failed->instance.replication.master.toString()});
     }
     c.candidates = rankCandidates(cluster, failed, policy, terms);
     BATON_TRY(successor, chooseSuccessor(c));

@@ -25,17 +25,17 @@ Status checkOldLoss(const FailoverCase &c)
                                                               : transactionsText(c.more.old);
     if (c.more.age == Duration::zero())
         return cannotPlan(
-                   QStringLiteral(
-                       "%1 is the best replica and lacks %2 that %3 had written when it last responded (%4).%5 Bring %3 back, or its binary logs; or accept the loss: recover -i %3")
-                       .arg(c.successor->key().toString(), size, c.failed->key().toString(), c.more.which, receiver))
-            .because(u"would-lose", {c.successor->key().toString(), size});
+            u"would-lose",
+            QStringLiteral(
+                "%1 is the best replica and lacks %2 that %3 had written when it last responded (%4).%5 Bring %3 back, or its binary logs; or accept the loss: recover -i %3"),
+            {c.successor->key().toString(), size, c.failed->key().toString(), c.more.which, receiver});
     return cannotPlan(
-               QStringLiteral(
-                   "%1 is the best replica and lacks %2 that %3 had written %4 before it last responded, or earlier "
-                   "(%5).%6 Bring %3 back, or its binary logs; or accept the loss: recover -i %3")
-                   .arg(c.successor->key().toString(), size, c.failed->key().toString(), toHumanText(c.more.age),
-                        c.more.which, receiver))
-        .because(u"would-lose", {c.successor->key().toString(), size});
+        u"would-lose",
+        QStringLiteral(
+            "%1 is the best replica and lacks %2 that %3 had written %4 before it last responded, or earlier "
+            "(%5).%6 Bring %3 back, or its binary logs; or accept the loss: recover -i %3"),
+        {c.successor->key().toString(), size, c.failed->key().toString(), toHumanText(c.more.age), c.more.which,
+         receiver});
 }
 
 /// Refuses to lose more transactions than MaxLostTransactions allows.
@@ -43,12 +43,12 @@ Status checkLossLimit(const FailoverCase &c)
 {
     if (const qint64 lost = std::max(c.lost, c.more.transactions);
         c.policy.mostLostTransactions >= 0 && lost > c.policy.mostLostTransactions)
-        return cannotPlan(QStringLiteral("%1 is the best replica and would lose at least %2, more than "
-                                         "MaxLostTransactions allows (%3). %4")
-                              .arg(c.successor->key().toString(), transactionsText(lost),
-                                   QString::number(c.policy.mostLostTransactions),
-                                   QStringLiteral("To accept it: recover -i %1").arg(c.failed->key().toString())))
-            .because(u"above-loss-limit", {c.successor->key().toString(), transactionsText(lost)});
+        return cannotPlan(u"above-loss-limit",
+                          QStringLiteral("%1 is the best replica and would lose at least %2, more than "
+                                         "MaxLostTransactions allows (%3). %4"),
+                          {c.successor->key().toString(), transactionsText(lost),
+                           QString::number(c.policy.mostLostTransactions),
+                           QStringLiteral("To accept it: recover -i %1").arg(c.failed->key().toString())});
     return Done{};
 }
 
@@ -61,22 +61,22 @@ Status checkHolders(const FailoverCase &c)
     const QString master = c.failed->key().toString();
     const QString remedy = QStringLiteral("To accept it: recover -i %1").arg(master);
     if (c.policy.mostLostTransactions == 0 && c.last.mayBeOnNoReplica && !c.last.discarded.isEmpty())
-        return cannotPlan(QStringLiteral("what %1 acknowledged last may have been lost in the restart of %2 "
-                                         "(MaxLostTransactions is 0). Bring the master back. %3")
-                              .arg(master, serverNames(c.last.discarded), remedy))
-            .because(u"holders-restarted", {master, serverNames(c.last.discarded)});
+        return cannotPlan(u"holders-restarted",
+                          QStringLiteral("what %1 acknowledged last may have been lost in the restart of %2 "
+                                         "(MaxLostTransactions is 0). Bring the master back. %3"),
+                          {master, serverNames(c.last.discarded), remedy});
     if (c.policy.mostLostTransactions == 0 && c.last.mayBeOnNoReplica)
-        return cannotPlan(QStringLiteral("what %1 acknowledged last may be on replicas only that do not respond: %2 "
-                                         "(MaxLostTransactions is 0). Bring one back. %3")
-                              .arg(master, serverNames(c.last.unreachable), remedy))
-            .because(u"holders-down", {master, serverNames(c.last.unreachable)});
+        return cannotPlan(u"holders-down",
+                          QStringLiteral("what %1 acknowledged last may be on replicas only that do not respond: %2 "
+                                         "(MaxLostTransactions is 0). Bring one back. %3"),
+                          {master, serverNames(c.last.unreachable), remedy});
     // As after a power failure. Whoever has set up lossless semi-sync prefers an outage to a loss.
     if (!c.last.allRestarted.isEmpty())
         return cannotPlan(
-                   QStringLiteral("%1 may be the only server with its last commits, because the restart of %2 may "
-                                  "have discarded the relay log. Bring %1 back, or accept the loss: recover -i %1")
-                       .arg(master, serverNames(c.last.allRestarted)))
-            .because(u"holders-restarted", {master, serverNames(c.last.allRestarted)});
+            u"holders-restarted",
+            QStringLiteral("%1 may be the only server with its last commits, because the restart of %2 may "
+                           "have discarded the relay log. Bring %1 back, or accept the loss: recover -i %1"),
+            {master, serverNames(c.last.allRestarted)});
     return Done{};
 }
 
@@ -86,11 +86,10 @@ Status checkProof(const FailoverCase &c)
     if (why.isEmpty())
         return Done{};
     return cannotPlan(
-               u"the durability policy %1 allows no failover without proof that nothing is lost: %2. %3. To accept the loss%4: recover -i %5"_s
-                   .arg(toString(durabilityOf(*c.failed)->policy), why, c.last.remedy,
-                        c.last.allowsSecondMaster ? u", and the risk of a second master"_s : QString(),
-                        c.failed->key().toString()))
-        .because(u"unproven", {toString(durabilityOf(*c.failed)->policy), why, c.last.remedy});
+        u"unproven",
+        u"the durability policy %1 allows no failover without proof that nothing is lost: %2. %3. To accept the loss%4: recover -i %5"_s,
+        {toString(durabilityOf(*c.failed)->policy), why, c.last.remedy,
+         c.last.allowsSecondMaster ? u", and the risk of a second master"_s : QString(), c.failed->key().toString()});
 }
 
 } // namespace

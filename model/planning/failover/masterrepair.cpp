@@ -30,8 +30,9 @@ Result<ServerPtr> masterToRepair(const Cluster &cluster, const InstanceKey &key)
 
 Error replaced(const QString &name)
 {
-    return cannotPlan(
-        QStringLiteral("another server took over from %1; let it replicate from that one: rejoin -i %1").arg(name));
+    return cannotPlan(u"replaced",
+                      QStringLiteral("another server took over from %1; let it replicate from that one: rejoin -i %1"),
+                      {name});
 }
 
 Status checkAfterRestore(const Server &master, const FailoverTerms &terms)
@@ -40,10 +41,11 @@ Status checkAfterRestore(const Server &master, const FailoverTerms &terms)
     if (record ? !record->isRestored : !terms.unseenReplica.isValid())
         return Done{};
     return cannotPlan(
+        u"restored",
         QStringLiteral(
-            "Baton's records were restored, and %2 may have been promoted since they were saved. If %1 is still the master: set-writeable -i %1")
-            .arg(master.key().toString(),
-                 terms.unseenReplica.isValid() ? terms.unseenReplica.toString() : QStringLiteral("another server")));
+            "Baton's records were restored, and %2 may have been promoted since they were saved. If %1 is still the master: set-writeable -i %1"),
+        {master.key().toString(),
+         terms.unseenReplica.isValid() ? terms.unseenReplica.toString() : QStringLiteral("another server")});
 }
 
 /// A person may have replaced the master before Baton knew the cluster. Then only the alias connects the two.
@@ -52,9 +54,10 @@ Status checkHasItsAlias(const Cluster &cluster, const Server &master)
     if (cluster.aliasHolder.isEmpty() || durabilityOf(master))
         return Done{};
     return cannotPlan(
+        u"alias-taken",
         QStringLiteral(
-            "%2 has the cluster alias of %1, and may have replaced it. If %1 is still the master: set-writeable -i %1")
-            .arg(master.key().toString(), cluster.aliasHolder));
+            "%2 has the cluster alias of %1, and may have replaced it. If %1 is still the master: set-writeable -i %1"),
+        {master.key().toString(), cluster.aliasHolder});
 }
 
 /// Whether a read-only master may be made writeable. Never a replaced one, and never beside another server that takes writes, since there
@@ -72,26 +75,28 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
     if (record && record->successor.isValid())
         return replaced(name);
     if (master.instance.isReplica() && !(record && master.instance.replication.master.isDetached()))
-        return cannotPlan(QStringLiteral("%1 replicates from %2, so it is not the master")
-                              .arg(name, master.instance.replication.master.toString()));
+        return cannotPlan(u"has-source", QStringLiteral("%1 replicates from %2, so it is not the master"),
+                          {name, master.instance.replication.master.toString()});
     if (!master.instance.readOnly)
-        return cannotPlan(QStringLiteral("%1 accepts writes").arg(name));
+        return cannotPlan(u"writable", QStringLiteral("%1 accepts writes"), {name});
     if (!terms.writersElsewhere.isEmpty())
         return cannotPlan(
+            u"old-master-writable",
             QStringLiteral("%1 accepts writes, which was the master before %2; if %2 is to be the master, "
-                           "make %1 read-only first: set-read-only -i %1")
-                .arg(terms.writersElsewhere.first(), name));
+                           "make %1 read-only first: set-read-only -i %1"),
+            {terms.writersElsewhere.first(), name});
     BATON_CHECK(checkHasNoSuccessor(master.key(), terms.replacedBy));
     if (terms.isMeantSo)
         return cannotPlan(
-            QStringLiteral("%1 was made read-only on purpose (set-read-only); set-writeable -i %1 ends that")
-                .arg(name));
+            u"read-only-on-purpose",
+            QStringLiteral("%1 was made read-only on purpose (set-read-only); set-writeable -i %1 ends that"), {name});
     for (const ServerPtr &other : cluster.servers) {
         if (other->key() != master.key() && !other->instance.readOnly && !other->instance.isBinlogServer())
             return cannotPlan(
+                u"other-writer",
                 QStringLiteral("%1 accepts writes, or did when it last responded; if %2 is to be the master, "
-                               "make %1 read-only first: set-read-only -i %1")
-                    .arg(other->key().toString(), name));
+                               "make %1 read-only first: set-read-only -i %1"),
+                {other->key().toString(), name});
     }
     BATON_CHECK(checkNotReplaced(cluster, master));
     BATON_CHECK(checkAfterRestore(master, terms));
@@ -274,18 +279,20 @@ Result<Plan> planSemiSync(const Cluster &cluster, const InstanceKey &master, con
 {
     BATON_TRY(server, masterToRepair(cluster, master));
     if (const DurabilityRecord *record = durabilityOf(*server))
-        return cannotPlan(QStringLiteral("the durability policy %1 decides which replicas acknowledge for %2")
-                              .arg(toString(record->policy), master.toString()));
+        return cannotPlan(u"acknowledgers-managed",
+                          QStringLiteral("the durability policy %1 decides which replicas acknowledge for %2"),
+                          {toString(record->policy), master.toString()});
     const int needed = std::max(1, server->instance.semiSync.waitForReplicaCount);
     const QList<Acknowledger> replicas = acknowledgersBelow(cluster, master);
     const QList<bool> wishes = wishesFor(replicas, needed, policy.enforceExactSemiSync);
     const auto willBe = std::count(wishes.cbegin(), wishes.cend(), true);
     if (willBe < needed)
         return cannotPlan(
+            u"too-few-usable-replicas",
             QStringLiteral(
                 "%1 has too few replicas for semi-sync (needed: %2, usable: %3). A replica is usable if it replicates "
-                "and DetectSemiSyncEnforcedQuery gives it a priority above 0")
-                .arg(master.toString(), QString::number(needed), QString::number(willBe)));
+                "and DetectSemiSyncEnforcedQuery gives it a priority above 0"),
+            {master.toString(), QString::number(needed), QString::number(willBe)});
     Plan plan = planBegun(cluster, kSemiSyncKind);
     plan.oldMaster = plan.successor = master;
     plan.successorAlias = server->instance.alias;
@@ -300,7 +307,8 @@ Result<Plan> planSemiSync(const Cluster &cluster, const InstanceKey &master, con
     if (!on.isEmpty())
         writeRelease(writer, master);
     if (on.isEmpty() && off.isEmpty())
-        return cannotPlan(QStringLiteral("the right replicas of %1 acknowledge already").arg(master.toString()));
+        return cannotPlan(u"acknowledgers-unchanged", QStringLiteral("the right replicas of %1 acknowledge already"),
+                          {master.toString()});
     writer.finalHooks(true);
     writer.dropEmptyStages();
     plan.summary =

@@ -44,9 +44,10 @@ Status looksDead(const FleetSnapshot &fleet, const Server &server)
     if (connected.isEmpty())
         return Done{};
     return cannotPlan(
+        u"master-may-be-up",
         QStringLiteral("%1 does not respond here, but it may be up, because replicas are connected to it: %2. If it "
-                       "is to be replaced all the same: %3 -i %1")
-            .arg(name, connected.join(QStringLiteral(", ")), kForceFailoverCommand));
+                       "is to be replaced all the same: %3 -i %1"),
+        {name, connected.join(QStringLiteral(", ")), kForceFailoverCommand.toString()});
 }
 
 Result<Plan> planOrderedRecovery(const FleetSnapshot &fleet, const ChangeOrder &order, const InstanceKey &failed,
@@ -66,16 +67,17 @@ Result<Plan> planOrderedRecovery(const FleetSnapshot &fleet, const ChangeOrder &
         return plan;
     const QStringList connected = connectedTo(fleet, failed);
     if (phase == PlanPhase::Whole && connected.isEmpty())
-        plan.warnings << QStringLiteral(
-                             "%1 does not respond, so it cannot be made read-only before it is replaced: be sure that "
-                             "nobody writes there")
-                             .arg(failed.toString());
+        plan.warn(
+            u"cannot-fence",
+            QStringLiteral("%1 does not respond, so it cannot be made read-only before it is replaced: be sure that "
+                           "nobody writes there"),
+            {failed.toString()});
     else if (phase == PlanPhase::Whole)
-        plan.warnings
-            << QStringLiteral(
-                   "%1 may be up and accept writes that will be missing, because replicas are connected to it: "
-                   "%2; it is made read-only as soon as it responds")
-                   .arg(failed.toString(), connected.join(QStringLiteral(", ")));
+        plan.warn(
+            u"master-may-be-up",
+            QStringLiteral("%1 may be up and accept writes that will be missing, because replicas are connected to it: "
+                           "%2; it is made read-only as soon as it responds"),
+            {failed.toString(), connected.join(QStringLiteral(", "))});
     return plan;
 }
 

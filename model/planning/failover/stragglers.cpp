@@ -42,7 +42,7 @@ static Instance withRelayLogApplied(Instance replica)
 Status mayFollow(const Server &replica, const Server &master, bool wasReplaced)
 {
     if (isPartlyRebuilt(replica))
-        return cannotPlan(skippedText(replica));
+        return cannotPlan(u"skipped", QStringLiteral("%1"), {skippedText(replica)});
     const auto own = divergenceFrom({std::make_shared<const Server>(master)}, withRelayLogApplied(replica.instance));
     // MariaDB's positions do not name every transaction.
     const bool isProof = own && !replica.instance.version.isMariaDb();

@@ -3,6 +3,7 @@
 #include "model/planning/plan/plan.h"
 
 #include "model/planning/plan/planwords.h"
+#include "model/text/placeholders.h"
 
 #include <QCryptographicHash>
 #include <algorithm>
@@ -100,6 +101,28 @@ QString Plan::hash() const
     }
     const QByteArray decision = words.join(QChar(0x1f)).toUtf8();
     return QString::fromLatin1(QCryptographicHash::hash(decision, QCryptographicHash::Sha256).toHex());
+}
+
+Error cannotPlan(QStringView code, const QString &pattern, const QStringList &args)
+{
+    return {ErrorCode::Conflict, withArguments(pattern, args), 0, {code.toString(), args}};
+}
+
+void Plan::warn(const Error &refusal)
+{
+    warnings << refusal.message;
+    warningReasons.insert(refusal.message, refusal.reason);
+}
+
+void Plan::warn(QStringView code, const QString &pattern, const QStringList &args)
+{
+    warn(cannotPlan(code, pattern, args));
+}
+
+void Plan::warnOfEach(QStringView code, const QStringList &texts)
+{
+    for (const QString &text : texts)
+        warn(code, QStringLiteral("%1"), {text});
 }
 
 } // namespace baton

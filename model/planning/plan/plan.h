@@ -5,6 +5,7 @@
 #include "model/base/time.h"
 #include "model/planning/changes/changeorder.h"
 
+#include <QHash>
 #include <QJsonObject>
 #include <QList>
 #include <QString>
@@ -203,6 +204,7 @@ struct Plan {
     /// master before it last answered. Later ones are unknown until the old master is back.
     qint64 knownLoss = 0;
     QStringList warnings;
+    QHash<QString, ReasonCode> warningReasons{}; ///< by warning; not stored
     bool leavesDetached = false; ///< of a preview: a server cannot be attached, for want of an account; not stored
     bool deletesUnsaved = false; ///< of a rebuild's preview: the server's own transactions cannot be saved; not stored
     /// Why more than `knownLoss` may be lost; empty when that is ruled out. std::nullopt: the plan makes no statement about loss.
@@ -229,6 +231,13 @@ struct Plan {
     /// Whether a successor takes over from a master that lives.
     bool isSwitch() const { return isChange() && successor.isValid(); }
 
+    /// Adds a warning. The parameters are those of cannotPlan().
+    void warn(QStringView code, const QString &pattern, const QStringList &args = {});
+    /// Each text is the only argument of its warning.
+    void warnOfEach(QStringView code, const QStringList &texts);
+    /// For a refusal that does not stop this plan.
+    void warn(const Error &refusal);
+
     /// The same for plans that mean the same to the person who confirms them (kind, servers, steps; not the explanations).
     QString hash() const;
 };
@@ -244,11 +253,8 @@ struct Lessons {
     QHash<InstanceKey, bool> askedForLogs; ///< targets of a FetchFromLogs, and whether its hooks succeeded
 };
 
-/// The error that says why there is no plan.
-inline Error cannotPlan(const QString &why)
-{
-    return {ErrorCode::Conflict, why};
-}
+/// The error that says why there is no plan. Programs get `code` and `args`; people get `pattern`, in which %1 is the first argument.
+Error cannotPlan(QStringView code, const QString &pattern, const QStringList &args = {});
 
 QJsonObject toJson(const Plan &plan);
 Result<Plan> planFromJson(const QJsonObject &json);

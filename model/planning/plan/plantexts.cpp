@@ -37,56 +37,59 @@ bool keepsSemiSync(const Plan &plan, const FailoverCase &c)
     return acknowledging >= std::max(1, before.waitForReplicaCount);
 }
 
-QStringList warningsOf(const Plan &plan, const FailoverCase &c)
+void addWarnings(Plan &plan, const FailoverCase &c)
 {
-    QStringList warnings;
     const QString successor = c.successor->key().toString();
     if (c.lost > 0) {
-        warnings
-            << QStringLiteral("%2 loses %1 that other replicas have received").arg(transactionsText(c.lost), successor);
+        plan.warn(u"loses-received", QStringLiteral("%2 loses %1 that other replicas have received"),
+                  {transactionsText(c.lost), successor});
     }
     if (c.more.transactions > 0) {
-        warnings << QStringLiteral("%1 had written at least %2 that %3 has not received")
-                        .arg(c.failed->key().toString(), transactionsText(c.more.transactions), successor);
+        plan.warn(u"loses-unreceived", QStringLiteral("%1 had written at least %2 that %3 has not received"),
+                  {c.failed->key().toString(), transactionsText(c.more.transactions), successor});
     }
     if (c.received.errant > 0) {
-        warnings << QStringLiteral("%1 brings %2 of its own that no other server has")
-                        .arg(successor, transactionsText(c.received.errant));
+        plan.warn(u"candidate-has-own", QStringLiteral("%1 brings %2 of its own that no other server has"),
+                  {successor, transactionsText(c.received.errant)});
     }
     if (c.policy.failPromotionIfNotApplied) {
-        warnings << QStringLiteral("the promotion is given up if %1 has not applied everything when its IO thread has "
-                                   "stopped (FailMasterPromotionIfSQLThreadNotUpToDate)")
-                        .arg(successor);
+        plan.warn(u"may-give-up",
+                  QStringLiteral("the promotion is given up if %1 has not applied everything when its IO thread has "
+                                 "stopped (FailMasterPromotionIfSQLThreadNotUpToDate)"),
+                  {successor});
     }
     if (c.last.allowsSecondMaster)
-        warnings << QStringLiteral(
-                        "%1 may still be able to complete commits, so there can be two masters until Baton reaches it")
-                        .arg(c.failed->key().toString());
+        plan.warn(u"old-master-may-commit",
+                  QStringLiteral(
+                      "%1 may still be able to complete commits, so there can be two masters until Baton reaches it"),
+                  {c.failed->key().toString()});
     if (c.last.isManaged)
-        warnings << warningsOfMasterChange(plan);
+        plan.warnOfEach(u"protection-changes", warningsOfMasterChange(plan));
     else if (c.failed->instance.semiSync.masterEnabled && !keepsSemiSync(plan, c)) {
-        warnings << QStringLiteral(
-                        "semi-sync stays off on %1: too few replicas that acknowledge would replicate from it")
-                        .arg(successor);
+        plan.warn(
+            u"semi-sync-stays-off",
+            QStringLiteral("semi-sync stays off on %1: too few replicas that acknowledge would replicate from it"),
+            {successor});
     }
     for (const InstanceKey &key : keysWith(plan, ReplicaFate::Lost)) {
         if (const QString delay = lostDelayOf(key, c); !delay.isEmpty())
-            warnings << QStringLiteral("%1 is no longer delayed, because it had to apply its relay log. To delay it "
-                                       "again: delay-replication -i %1 -duration %2s")
-                            .arg(key.toString(), delay);
+            plan.warn(u"delay-removed",
+                      QStringLiteral("%1 is no longer delayed, because it had to apply its relay log. To delay it "
+                                     "again: delay-replication -i %1 -duration %2s"),
+                      {key.toString(), delay});
     }
-    warnings << feedsLeftToPeople(c);
+    plan.warnOfEach(u"channels-left", feedsLeftToPeople(c));
     if (!c.policy.applyPromotion) {
-        warnings << (c.donor ? QStringLiteral("%1 stays as it is, read-only and with no master configured "
-                                              "(ApplyMySQLPromotionAfterMasterFailover is off)")
-                         : c.policy.detachPromoted
-                         ? QStringLiteral("%1 stays as it is, read-only and detached from its old master "
-                                          "(ApplyMySQLPromotionAfterMasterFailover is off)")
-                         : QStringLiteral("%1 stays as it is, read-only and with its old master configured "
-                                          "(ApplyMySQLPromotionAfterMasterFailover is off)"))
-                        .arg(successor);
+        plan.warn(u"promotion-left-to-hooks",
+                  c.donor ? QStringLiteral("%1 stays as it is, read-only and with no master configured "
+                                           "(ApplyMySQLPromotionAfterMasterFailover is off)")
+                      : c.policy.detachPromoted
+                      ? QStringLiteral("%1 stays as it is, read-only and detached from its old master "
+                                       "(ApplyMySQLPromotionAfterMasterFailover is off)")
+                      : QStringLiteral("%1 stays as it is, read-only and with its old master configured "
+                                       "(ApplyMySQLPromotionAfterMasterFailover is off)"),
+                  {successor});
     }
-    return warnings;
 }
 
 QString summaryOf(const Plan &plan)

@@ -14,7 +14,7 @@ QList<InstanceKey> keysWith(const Plan &plan, ReplicaFate fate);
 bool keepsSemiSync(const Plan &plan, const FailoverCase &c);
 
 /// What an operator should know in advance: known loss, errant transactions, settings that limit the failover.
-QStringList warningsOf(const Plan &plan, const FailoverCase &c);
+void addWarnings(Plan &plan, const FailoverCase &c);
 
 /// The plan in one sentence.
 QString summaryOf(const Plan &plan);

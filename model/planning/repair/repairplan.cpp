@@ -47,7 +47,8 @@ Status checkIsNotBeingReplaced(const ServerPtr &master)
 {
     const DurabilityRecord *record = master ? durabilityOf(*master) : nullptr;
     if (record && record->successor.isValid())
-        return cannotPlan(QStringLiteral("%1 is taking over, or has done so").arg(record->successor.toString()));
+        return cannotPlan(u"being-replaced", QStringLiteral("%1 is taking over, or has done so"),
+                          {record->successor.toString()});
     return Done{};
 }
 
@@ -91,9 +92,10 @@ Status writeMoveBack(const Change &change, const PendingRepair &repair)
     const ServerPtr present = masterOf(change.fleet, server.key());
     if (!hasAppliedAll(server.instance) && !(present && present->observation.valid()))
         return cannotPlan(
+            u"relay-log-needed",
             QStringLiteral("%1 has received what it has not applied, and its master is unreachable and cannot send it "
-                           "again")
-                .arg(change.name()));
+                           "again"),
+            {change.name()});
     Step &step = addRepairStep(change, StepKind::PointTo, OnFailure::Continue);
     step.other = change.destination;
     step.starts = threadsFor(repair.startsIoThread || link.ioThread != ThreadState::Stopped,
@@ -174,7 +176,7 @@ Status writeLinkSettings(const Change &change, const PendingRepair &repair)
         ? hasAppliedAll(instance) || instance.replication.sqlThread == ThreadState::Running
         : hasAppliedAll(instance) && source && source->observation.valid();
     if (!isSafe)
-        return cannotPlan(QStringLiteral("%1 is still applying its relay log").arg(change.name()));
+        return cannotPlan(u"still-applying", QStringLiteral("%1 is still applying its relay log"), {change.name()});
     if (lacksGtid)
         addRepairStep(change, StepKind::ChangeGtidUse).text = u"on"_s;
     if (lacksDelay)
@@ -323,7 +325,8 @@ Status restartFromSource(const Change &change)
     BATON_TRY(source, change.writer.known(change.server->instance.replication.master));
     BATON_CHECK(answersNow(*source));
     if (!source->observation.past.lostGtids.isEmpty())
-        return cannotPlan(QStringLiteral("%1 has lost GTIDs that its replicas have").arg(source->key().toString()));
+        return cannotPlan(u"master-lost-gtids", QStringLiteral("%1 has lost GTIDs that its replicas have"),
+                          {source->key().toString()});
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Wait for the new source"));
     Step &wait = stages.step(StepKind::AwaitReceived, change.server->key(),

@@ -64,19 +64,22 @@ Plan withHeldTraffic(Plan plan, const QStringList &proxies, const Policy &policy
         return plan;
     const QString alias = publishedNameOf(plan);
     if (const QStringList missing = missingForHold(alias, policy); !missing.isEmpty())
-        plan.warnings << QStringLiteral("clients will get errors at a proxy that does not hold traffic; set %1")
-                             .arg(missing.join(u", "));
+        plan.warn(u"proxy-does-not-hold",
+                  QStringLiteral("clients will get errors at a proxy that does not hold traffic; set %1"),
+                  {missing.join(u", ")});
     if (proxies.isEmpty()) {
         if (std::any_of(policy.proxies.cbegin(), policy.proxies.cend(),
                         [&](const ProxyUse &proxy) { return isProxyOf(proxy, alias) && proxy.missingKeys.isEmpty(); }))
-            plan.warnings << QStringLiteral("traffic will not be held: only the leader can do that, for a master that "
-                                            "it has published. Send the command to it with --api");
+            plan.warn(u"traffic-not-held",
+                      QStringLiteral("traffic will not be held: only the leader can do that, for a master that "
+                                     "it has published. Send the command to it with --api"));
         return plan;
     }
     if (policy.hasHooksBeforeFailover)
-        plan.warnings << QStringLiteral("PreFailoverProcesses run while traffic is held; after %1 they are killed, and "
-                                        "the switchover is rolled back")
-                             .arg(toHumanText(kLongestHold));
+        plan.warn(u"hooks-in-hold",
+                  QStringLiteral("PreFailoverProcesses run while traffic is held; after %1 they are killed, and "
+                                 "the switchover is rolled back"),
+                  {toHumanText(kLongestHold)});
     plan.stages.insert(promotion + 1, Stage{u"Release traffic"_s, {releaseStep(plan)}});
     plan.stages.insert(stop, Stage{u"Hold traffic"_s, {holdStep(plan, proxies, policy)}});
     int id = 0;

@@ -90,9 +90,9 @@ Result<ServerPtr> chosen(const QList<Candidate> &ranked, const Server &master, c
 {
     const QString old = master.key().toString();
     if (ranked.isEmpty())
-        return cannotPlan(QStringLiteral("%1 has no replica that could take over").arg(old));
+        return cannotPlan(u"no-replicas", QStringLiteral("%1 has no replica that could take over"), {old});
     if (wanted == master.key())
-        return cannotPlan(QStringLiteral("%1 is the master already; name one of its replicas").arg(old));
+        return cannotPlan(u"is-master", QStringLiteral("%1 is the master already; name one of its replicas"), {old});
     const bool chooses = !wanted.isValid() && (ranked.size() == 1 || order.command != kSwitchCommand);
     if (!wanted.isValid() && !chooses)
         return Error{
@@ -115,9 +115,9 @@ Result<ServerPtr> chosen(const QList<Candidate> &ranked, const Server &master, c
         obstacles << QStringLiteral("%1 cannot take over from %2: %3").arg(key.toString(), old, obstacle);
     }
     if (obstacles.isEmpty())
-        return cannotPlan(
-            QStringLiteral("%1 must be directly replicating from the master %2").arg(wanted.toString(), old));
-    return cannotPlan(obstacles.join(QStringLiteral("; ")));
+        return cannotPlan(u"not-direct-replica", QStringLiteral("%1 must be directly replicating from the master %2"),
+                          {wanted.toString(), old});
+    return cannotPlan(u"switchover-blocked", QStringLiteral("%1"), {obstacles.join(QStringLiteral("; "))});
 }
 
 /// Whether a replica acknowledges, which it only does while its receiver runs.
@@ -163,7 +163,7 @@ Status moveSiblings(ChangeWriter &writer, const Handover &h, const QList<ServerP
         BATON_CHECK(writer.move(all, successor, MethodsAllowed::Any, Unable::EndsIt));
     for (const InstanceKey &key : std::as_const(ifPossible)) {
         if (const Status moved = writer.move({key}, successor, MethodsAllowed::Any, Unable::IsLeft); !moved.ok())
-            writer.plan().warnings << QStringLiteral("left where it is: %1").arg(moved.error().message);
+            writer.plan().warn(u"not-moved", QStringLiteral("left where it is: %1"), {moved.error().message});
     }
     return Done{};
 }
@@ -239,12 +239,15 @@ bool keepsSemiSync(ChangeWriter &writer, const Handover &h, int following)
     if (isAvailable && following + int(willAcknowledge(h)) >= wanted)
         return true;
     const QString successor = h.successor->key().toString();
-    writer.plan().warnings
-        << (isAvailable
-                ? QStringLiteral("semi-sync stays off on %1: too few replicas that acknowledge replicate from it")
-                      .arg(successor)
-                : QStringLiteral("semi-sync stays off on %1: it lacks a plugin, the master's or the replica's")
-                      .arg(successor));
+    if (isAvailable)
+        writer.plan().warn(
+            u"semi-sync-stays-off",
+            QStringLiteral("semi-sync stays off on %1: too few replicas that acknowledge replicate from it"),
+            {successor});
+    else
+        writer.plan().warn(
+            u"no-semi-sync",
+            QStringLiteral("semi-sync stays off on %1: it lacks a plugin, the master's or the replica's"), {successor});
     return false;
 }
 
@@ -277,17 +280,18 @@ Result<AcknowledgerChoice> planAcknowledgers(ChangeWriter &writer, const Handove
     const AcknowledgerChoice choice = chooseForSuccessor(replicas, *h.successor, record, h.policy);
     if (!choice.isAnyChosen && (!h.forced || record.policy == DurabilityPolicy::Strict))
         return cannotPlan(
-            QStringLiteral("no replica could acknowledge the commits of %1, which the durability policy %2 requires%3")
-                .arg(successor.toString(), toString(record.policy),
-                     h.startsMaster
-                         ? QString()
-                         : QStringLiteral("; %1 also starts replication on the old master").arg(kSwitchAutoCommand)));
+            u"successor-lacks-acknowledger",
+            QStringLiteral("no replica could acknowledge the commits of %1, which the durability policy %2 requires%3"),
+            {successor.toString(), toString(record.policy),
+             h.startsMaster
+                 ? QString()
+                 : QStringLiteral("; %1 also starts replication on the old master").arg(kSwitchAutoCommand)});
     MasterChange change{record, choice.record};
     change.from.successor = successor;
     Plan &plan = writer.plan();
     plan.managedMasters = {h.master->key(), successor};
     plan.masterChange = toJson(change);
-    plan.warnings << warningsOfMasterChange(plan);
+    plan.warnOfEach(u"protection-changes", warningsOfMasterChange(plan));
     return choice;
 }
 
@@ -362,12 +366,13 @@ void attachMaster(ChangeWriter &writer, const Handover &h)
         writer.attachFormerMaster(*h.master, successor, OnFailure::LoseTarget).starts =
             h.startsMaster ? Threads::Both : Threads::None;
         if (!h.startsMaster)
-            plan.warnings << QStringLiteral("%1 will point to %2 and not replicate until somebody starts its "
-                                            "replication there; %3 starts it by itself")
-                                 .arg(master.toString(), successor.toString(), kSwitchAutoCommand);
+            plan.warn(u"left-stopped",
+                      QStringLiteral("%1 will point to %2 and not replicate until somebody starts its "
+                                     "replication there; %3 starts it by itself"),
+                      {master.toString(), successor.toString(), kSwitchAutoCommand.toString()});
     } else {
-        plan.warnings << QStringLiteral("%1 stays read-only and without a master: %2")
-                             .arg(master.toString(), may.error().message);
+        plan.warn(u"left-detached", QStringLiteral("%1 stays read-only and without a master: %2"),
+                  {master.toString(), may.error().message});
     }
     writer.place(*h.successor, {});
     stages.stage(QStringLiteral("Reset replication"));
@@ -435,9 +440,10 @@ void accountForCandidates(Plan &plan, const QList<Candidate> &ranked)
 Status acceptIncomplete(Plan &plan, const Handover &h, const QString &lacks)
 {
     if (!h.forced)
-        return cannotPlan(QStringLiteral("%1. To promote it all the same: force-master-takeover -i %2 -d %3")
-                              .arg(lacks, h.master->key().toString(), h.successor->key().toString()));
-    plan.warnings << lacks;
+        return cannotPlan(u"needs-force",
+                          QStringLiteral("%1. To promote it all the same: force-master-takeover -i %2 -d %3"),
+                          {lacks, h.master->key().toString(), h.successor->key().toString()});
+    plan.warnOfEach(u"candidate-lacks", {lacks});
     plan.unknownLoss = lacks;
     return Done{};
 }
@@ -467,8 +473,8 @@ Status checkHasAllData(Plan &plan, const Handover &h, const FleetSnapshot &fleet
 void describeSwitch(Plan &plan, const Handover &h)
 {
     if (h.forced && !h.successor->instance.gtidErrant.isEmpty() && !h.successor->instance.version.isMariaDb())
-        plan.warnings << QStringLiteral("%1 has transactions of its own, which go to every server: %2")
-                             .arg(h.successor->key().toString(), h.successor->instance.gtidErrant);
+        plan.warn(u"errant-candidate", QStringLiteral("%1 has transactions of its own, which go to every server: %2"),
+                  {h.successor->key().toString(), h.successor->instance.gtidErrant});
     const auto following = std::count_if(plan.replicas.cbegin(), plan.replicas.cend(),
                                          [](const ReplicaAccount &one) { return one.fate == ReplicaFate::Reattached; });
     const QString others = following == 1 ? QStringLiteral("one other replica replicates from")
@@ -505,16 +511,17 @@ Result<ServerPtr> masterInOffice(const FleetSnapshot &fleet, const InstanceKey &
     if (const InstanceKey feeder = root ? feederOf(cluster, *root) : InstanceKey{};
         masters.isEmpty() && feeder.isValid())
         return cannotPlan(
+            u"unknown-source",
             QStringLiteral("%1 replicates from %2, which Baton does not know. End that first (reset-replica -i "
-                           "%1), and set it up on the new master afterwards")
-                .arg(root->key().toString(), feeder.toString()));
+                           "%1), and set it up on the new master afterwards"),
+            {root->key().toString(), feeder.toString()});
     QStringList names;
     for (const ServerPtr &one : std::as_const(masters))
         names << one->key().toString();
-    return cannotPlan(masters.isEmpty()
-                          ? QStringLiteral("no server in the cluster of %1 is its master").arg(server.toString())
-                          : QStringLiteral("the cluster of %1 has more than one master: %2")
-                                .arg(server.toString(), names.join(QStringLiteral(", "))));
+    return masters.isEmpty()
+        ? cannotPlan(u"no-master", QStringLiteral("no server in the cluster of %1 is its master"), {server.toString()})
+        : cannotPlan(u"several-masters", QStringLiteral("the cluster of %1 has more than one master: %2"),
+                     {server.toString(), names.join(QStringLiteral(", "))});
 }
 
 Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const ChangeOrder &order, const Policy &policy)
@@ -529,8 +536,9 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
 
     const bool forced = isForced(order);
     if (master->marks.inMaintenance && !forced)
-        return cannotPlan(QStringLiteral("%1 is in maintenance; end that first: end-maintenance -i %1")
-                              .arg(master->key().toString()));
+        return cannotPlan(u"in-maintenance",
+                          QStringLiteral("%1 is in maintenance; end that first: end-maintenance -i %1"),
+                          {master->key().toString()});
     const InstanceKey wanted = fleet.keyOf(order.destination);
     BATON_TRY(ranked, switchCandidates(fleet, master->key(), wanted, policy));
     BATON_TRY(successor, chosen(ranked, *master, order, wanted, policy));

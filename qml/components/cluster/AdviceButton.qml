@@ -11,6 +11,8 @@ BButton {
     required property string cluster
     required property var problem
     property var command: null
+    readonly property string verb: command?.name !== "failover" ? command?.name ?? ""
+                                 : "accept-loss" in command.options ? "force-master-failover" : "recover"
     readonly property var dialogs: ({
         "end-downtime": ["downtime", qsTr("End downtime")], "end-maintenance": ["maintenance", qsTr("End maintenance")],
         "resume": ["pause", qsTr("Resume failover")], "enable-global-recoveries": ["recoverySwitch", qsTr("Enable failover")],
@@ -18,7 +20,7 @@ BButton {
     })
     readonly property var pages: ({
         "resume-job": ["jobs", qsTr("Resume the job")], "ack-cluster-recoveries": ["recoveries", qsTr("Acknowledge")],
-        "ack-instance-recoveries": ["recoveries", qsTr("Acknowledge")]
+        "ack-instance-recoveries": ["recoveries", qsTr("Acknowledge")], "abort-job": ["jobs", qsTr("Abort the job")]
     })
 
     function titleOf(name: string): string {
@@ -40,7 +42,7 @@ BButton {
         else if (dialog)
             navigation.dialog = dialog[0]
         else
-            navigation.act(server, name === "failover" ? "force-master-failover" : name, value)
+            navigation.act(server, name, value)
     }
 
     objectName: "advice:" + (command?.name ?? "")
@@ -49,6 +51,6 @@ BButton {
     dangerous: Boolean(command) && command.line === problem?.riskyCommand?.line
     text: command ? titleOf(command.name) + "…" : ""
     tip: dangerous ? Phrases.verdict(problem?.price) : command?.line ?? ""
-    onClicked: follow(Navigation, command.name, command.name === "failover" ? problem.servers[0] : command.server, command.options.to ?? "",
+    onClicked: follow(Navigation, verb, command.name === "failover" ? problem.servers[0] : command.server, command.options.to ?? "",
                       dialogs[command.name], pages[command.name])
 }

@@ -12,11 +12,11 @@ Row {
     required property var jobs ///< the JobsModel of that row
 
     spacing: Theme.gap
-    visible: job.row.isOpen && Session.mayWrite
+    visible: (job.row.isOpen || job.row.hasFailed === true) && Session.mayWrite
     BButton {
         readonly property bool resumes: job.row.state === "paused" || job.row.stop !== ""
         objectName: "pauseOrResume:" + job.row.id
-        visible: job.row.state !== "scheduled" && job.row.kind !== "switchover"
+        visible: job.row.isOpen && job.row.state !== "scheduled" && job.row.kind !== "switchover"
         small: true
         text: resumes ? qsTr("Resume") : qsTr("Pause")
         onClicked: job.jobs.control(resumes ? "resume-job" : "pause-job", job.row.id)

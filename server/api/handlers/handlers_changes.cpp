@@ -87,6 +87,12 @@ QByteArray detailsOf(const HandlerParts &parts, const ChangeEnd &end, Answer tol
     return parts.fragments.list(moved);
 }
 
+HttpReply refusalReply(Error error)
+{
+    error.reason = reasonOf(error);
+    return errorReply(error);
+}
+
 HttpReply endReply(const HandlerParts &parts, const ChangeEnd &end, Answer told)
 {
     if (end.outdated)
@@ -96,7 +102,7 @@ HttpReply endReply(const HandlerParts &parts, const ChangeEnd &end, Answer told)
     if (!end.status.ok()) {
         Error error = end.status.error();
         error.message += (end.repeated && !error.message.endsWith(u'.') ? QStringLiteral(".") : QString()) + repeated;
-        return warned(errorReply(error), end.remarks.join(u' '));
+        return warned(refusalReply(error), end.remarks.join(u' '));
     }
     const ReasonCode outcome{end.errors.isEmpty() ? QStringLiteral("done") : QStringLiteral("partly-done"), end.errors};
     const QString left =
@@ -126,7 +132,7 @@ void change(const HandlerParts &parts, const ApiRequest &request, const Responde
     const Result<ChangeOrder> order = orderOf(parts, request, command);
     if (wantsPlan(request)) {
         if (!order)
-            return responder.answer(errorReply(order.error()));
+            return responder.answer(refusalReply(order.error()));
         return parts.changing.preview(
             *order, [parts, responder](const Result<Plan> &plan) { responder.answer(planReply(parts, plan)); });
     }
@@ -198,7 +204,7 @@ QByteArray previewOf(const HandlerParts &parts, const Plan &plan)
 
 HttpReply planReply(const HandlerParts &parts, const Result<Plan> &plan)
 {
-    return plan ? okReply(plan->summary, previewOf(parts, *plan)) : errorReply(plan.error());
+    return plan ? okReply(plan->summary, previewOf(parts, *plan)) : refusalReply(plan.error());
 }
 
 void bindChangeHandlers(Api &api, const HandlerParts &parts)

@@ -3,6 +3,7 @@
 #include "model/analysis/analyzer.h"
 #include "model/json/findingjson.h"
 #include "model/json/recoveryjson.h"
+#include "model/json/responsejson.h"
 #include "server/api/handlers/handlers.h"
 #include "server/recovery/findingviews.h"
 #include "server/recovery/hooks.h"
@@ -93,7 +94,7 @@ static void recover(const HandlerParts &parts, const ApiRequest &request, const 
     const auto answer = [parts, responder, failed = *failed](const Result<RecoveredByHand> &recovered) {
         // With an error, the Details are the failed server's key.
         if (!recovered)
-            return responder.answer(errorReply(recovered.error().message, 500, toJson(failed)));
+            return responder.answer(jsonReply(errorResponse(recovered.error(), toJson(failed)), 500));
         if (recovered->outdated)
             return responder.answer(
                 errorReply(QStringLiteral("the topology has changed since the plan was made. Now it would be: %1")

@@ -3,6 +3,7 @@
 #include "server/background/publishing/alerts.h"
 
 #include "model/analysis/codes.h"
+#include "model/topology/lineage.h"
 #include "server/publishing/eventtext.h"
 
 namespace baton {
@@ -138,6 +139,8 @@ Alerts problemAlerts(const QList<FindingView> &findings, const FleetSnapshot &fl
         if (!needsAlert(view.finding)
             || (alerts.contains(key) && view.finding.code != AnalysisCode::TwoWriteableMasters))
             continue;
+        if (const ClusterPtr tree = fleet.clusterOf(view.finding.key()); tree && fleet.find(masterLeftBy(*tree)))
+            continue; // it is no master, and has alert.replica
         if (homes.isEmpty())
             homes = ServerNotices::homesOf(fleet);
         alerts.insert(key, problemData(view, clusterOfProblem(view.finding.facts, homes)));
@@ -214,23 +217,27 @@ Alerts durabilityAlerts(const QList<Readiness> &clusters, const FleetSnapshot &f
     return alerts;
 }
 
-Alerts promotionAlerts(const QList<Assessment> &assessments, const FleetSnapshot &fleet)
+Alerts withOutages(Alerts alerts, const QList<Assessment> &assessments, const FleetSnapshot &fleet)
 {
-    Alerts alerts;
-    const QString code = toString(AnalysisCode::NoWriteableMasterStructureWarning);
+    static const QHash<QStringView, AnalysisCode> kCodes{
+        {u"promotion-unfinished", AnalysisCode::NoWriteableMasterStructureWarning},
+        {u"commits-wait", AnalysisCode::LockedSemiSyncMaster},
+        {u"old-master-commits-wait", AnalysisCode::TwoWriteableMasters},
+        {u"old-master-writable", AnalysisCode::TwoWriteableMasters}};
     for (const Assessment &one : assessments) {
-        if (one.state() != ClusterState::Failed || one.problems.first().what.code != u"promotion-unfinished")
-            continue;
-        const ServerPtr chosen = fleet.find(one.problems.first().servers.first());
-        if (!chosen || hasOwnDowntime(chosen->marks))
-            continue;
-        const QString server = chosen->key().toString();
-        const QJsonObject about{{u"cluster"_s, one.alias.isEmpty() ? one.cluster : one.alias},
-                                {u"server"_s, server},
-                                {u"code"_s, code},
-                                {u"reason"_s, toString(Gate::NotActionable)}};
-        alerts.insert(alertKey(kProblemAlert, server),
-                      alertData(about, true, u"%1 on %2"_s.arg(code, server), toText(one.problems.first().what)));
+        for (const ClusterProblem &problem : one.problems) {
+            const bool isOutage = problem.severity == ClusterState::Failed && kCodes.contains(problem.what.code);
+            const ServerPtr subject = isOutage ? fleet.find(problem.servers.first()) : nullptr;
+            if (!subject || hasOwnDowntime(subject->marks))
+                continue;
+            const QString server = subject->key().toString(), code = toString(kCodes.value(problem.what.code));
+            const QJsonObject about{{u"cluster"_s, one.alias.isEmpty() ? one.cluster : one.alias},
+                                    {u"server"_s, server},
+                                    {u"code"_s, code},
+                                    {u"reason"_s, toString(Gate::NotActionable)}};
+            if (QJsonObject &alert = alerts[alertKey(kProblemAlert, server)]; alert.value(u"severity") != u"critical"_s)
+                alert = alertData(about, true, u"%1 on %2"_s.arg(code, server), toText(problem.what));
+        }
     }
     return alerts;
 }

@@ -33,8 +33,8 @@ Alerts recoveryAlerts(const QList<Notice> &notices, const Alerts &open);
 /// as it is in `open`.
 Alerts durabilityAlerts(const QList<Readiness> &clusters, const FleetSnapshot &fleet, const Alerts &open);
 
-/// An alert for each cluster that accepts no writes because nobody has promoted the server that a failover chose.
-Alerts promotionAlerts(const QList<Assessment> &assessments, const FleetSnapshot &fleet);
+/// Adds a critical alert for each write outage or second master that the analysis has none for.
+Alerts withOutages(Alerts alerts, const QList<Assessment> &assessments, const FleetSnapshot &fleet);
 
 /// Gives each alert about a server the state of its cluster. The server's problems and next steps become the summary of `alert.problem`.
 Alerts withVerdicts(Alerts alerts, const QList<Assessment> &assessments);

@@ -253,7 +253,7 @@ Status Notifier::look()
     notices << m_servers.look(*fleet, m_mostLag, m_parts.clock.now(), wall, after.servers);
     BATON_TRY(alerts, currentAlerts(*fleet, notices, after));
     const QList<Assessment> assessments = m_parts.assessments();
-    alerts.insert(promotionAlerts(assessments, *fleet));
+    alerts = withOutages(alerts, assessments, *fleet);
     m_alerts.notePlans(assessments, m_parts.clock.now());
     notices << m_alerts.update(withVerdicts(alerts, assessments), m_parts.clock.now(), wall, after.alerts);
     explainResolutions(notices, *fleet);
@@ -332,7 +332,10 @@ void Notifier::tickFromMemory(const UnrecordedAlerts::NodeState &node)
         m_hasLackedBackend = true;
     const Wall wall = m_parts.clock.wall();
     const auto problems = [this](const Alerts &open) {
-        return withVerdicts(problemAlerts(m_parts.findings(), *m_parts.fleet(), open), m_parts.assessments());
+        const FleetPtr fleet = m_parts.fleet();
+        const QList<Assessment> assessments = m_parts.assessments();
+        return withVerdicts(withOutages(problemAlerts(m_parts.findings(), *fleet, open), assessments, *fleet),
+                            assessments);
     };
     const auto send = [this](const QList<Notice> &notices, bool onlyToPagers) {
         for (const Notice &notice : notices) {

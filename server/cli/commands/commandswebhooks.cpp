@@ -36,7 +36,7 @@ Result<int> testWebhooks(const AloneContext &context)
         return Error{ErrorCode::InvalidArgument, u"-noop sends nothing; leave it out to send a test message"_s};
     QList<WebhookSpec> webhooks = webhooksOf(context.settings, clock);
     const QString &pattern = context.arguments.pattern;
-    const QStringList skipped = context.settings.warnings.filter(u"this webhook is not used"_s);
+    const QStringList &skipped = context.settings.unusedWebhooks;
     for (const QString &warning : skipped)
         context.out << warning << Qt::endl;
     if (webhooks.isEmpty())

@@ -66,12 +66,16 @@ QString describeSession(const ServerSession &one, const QString &work, qint64 se
 }
 
 /// Killing one session of a commit group that waits tells the others that their commits have succeeded.
-QString describeWriter(const ServerSessions &all, const ServerSession &one, const QString &work, qint64 seconds)
+void addWriter(BlockingSessions &found, const ServerSessions &all, const ServerSession &one, const QString &work,
+               qint64 seconds)
 {
-    if (one.command == u"Sleep" || std::ranges::none_of(all.list, awaitsAcknowledgement))
-        return describeSession(one, work, seconds);
-    return QStringLiteral("%1: %2 (do not kill it while commits wait for semi-sync)")
-        .arg(titleOf(one), describeWork(work, seconds));
+    if (one.command == u"Sleep" || std::ranges::none_of(all.list, awaitsAcknowledgement)) {
+        found.texts << describeSession(one, work, seconds);
+        found.killable << one.id;
+    } else {
+        found.texts << QStringLiteral("%1: %2 (do not kill it while commits wait for semi-sync)")
+                           .arg(titleOf(one), describeWork(work, seconds));
+    }
 }
 
 bool changesTables(const ServerSession &one)
@@ -415,13 +419,13 @@ static QString describePrepared(Session &session, const ServerVersion &version, 
 }
 
 /// Transactions with changes that are older than a second.
-static Result<QStringList> openTransactions(Session &session, const ServerVersion &version,
-                                            const ServerSessions &sessions)
+static Result<BlockingSessions> openTransactions(Session &session, const ServerVersion &version,
+                                                 const ServerSessions &sessions)
 {
     const Answer answer = session.ask(QString::fromLatin1(kTransactions));
     if (answer.error)
         return *answer.error;
-    QStringList found;
+    BlockingSessions found;
     const ResultSet &list = answer.sets.first();
     for (qsizetype row = 0; row < list.size(); ++row) {
         const qint64 id = list.number(u"id", row);
@@ -431,26 +435,29 @@ static Result<QStringList> openTransactions(Session &session, const ServerVersio
         if (age <= 1)
             continue;
         if (id == 0)
-            found << describePrepared(session, version, age);
+            found.texts << describePrepared(session, version, age);
         else if (owner != sessions.list.cend() && !owner->isServersOwn())
-            found << describeWriter(
-                sessions, *owner,
-                QStringLiteral("a transaction with %1 changed rows").arg(list.number(u"changed", row)), age);
+            addWriter(found, sessions, *owner,
+                      QStringLiteral("a transaction with %1 changed rows").arg(list.number(u"changed", row)), age);
     }
     return found;
 }
 
-Result<QStringList> writersInTheWay(Session &session, const ServerVersion &version)
+Result<BlockingSessions> writersInTheWay(Session &session, const ServerVersion &version)
 {
     BATON_TRY(sessions, sessionsOf(session));
     BATON_TRY(found, openTransactions(session, version, sessions));
     for (const ServerSession &one : clientsAmong(sessions)) {
         if (!changesTables(one))
             continue;
-        if (one.waitsForLock())
-            found << QStringLiteral("a lock that a DDL statement waits for, held by %1")
-                         .arg(describeHolders(lockHoldersFor(session, version, sessions, one.id)));
-        found << describeWriter(sessions, one, QStringLiteral("a DDL statement"), one.seconds);
+        if (one.waitsForLock()) {
+            const LockHolders holders = lockHoldersFor(session, version, sessions, one.id);
+            found.texts
+                << QStringLiteral("a lock that a DDL statement waits for, held by %1").arg(describeHolders(holders));
+            if (holders.sessions.size() == 1 && holders.sessions.first().command == u"Sleep")
+                found.killable << holders.sessions.first().id;
+        }
+        addWriter(found, sessions, one, QStringLiteral("a DDL statement"), one.seconds);
     }
     // Where performance_schema is off or unreadable, locked tables show only when read_only is set and has to wait.
     if (dialectFor(version).rights != RightsFamily::MySql8)
@@ -459,27 +466,27 @@ Result<QStringList> writersInTheWay(Session &session, const ServerVersion &versi
     for (qsizetype row = 0; !locks.error && row < locks.sets.first().size(); ++row) {
         const ResultSet &list = locks.sets.first();
         const ServerSession one{list.number(u"id", row), list.text(u"user", row), list.text(u"host", row), {}, {}, {}};
-        found << describeSession(one, QStringLiteral("locked tables"), list.number(u"time", row));
+        addWriter(found, sessions, one, QStringLiteral("locked tables"), list.number(u"time", row));
     }
     return found;
 }
 
-QString whoHoldsLocks(Session &session, const ServerVersion &version)
+BlockingSessions whoHoldsLocks(Session &session, const ServerVersion &version)
 {
-    const QStringList writers = writersInTheWay(session, version).valueOr({});
-    if (!writers.isEmpty())
-        return nameSessions(writers);
+    BlockingSessions writers = writersInTheWay(session, version).valueOr({});
+    if (!writers.texts.isEmpty())
+        return writers;
     // An idle session may have locked tables. SHOW OPEN TABLES does not help: it names no sessions, and only tables that Baton may read.
     const Result<ServerSessions> sessions = sessionsOf(session);
     if (!sessions.ok())
-        return QStringLiteral("the server does not name the session (%1)").arg(sessions.error().message);
+        return {{QStringLiteral("the server does not name the session (%1)").arg(sessions.error().message)}};
     QStringList idle;
     for (const ServerSession &one : clientsAmong(*sessions)) {
         if (one.command == u"Sleep")
             idle << describeSession(one, QStringLiteral("idle"), one.seconds);
     }
-    return idle.isEmpty() ? QStringLiteral("the server does not name the session")
-                          : QStringLiteral("LOCK TABLES, by one of these: %1").arg(nameSessions(idle));
+    return {{idle.isEmpty() ? QStringLiteral("the server does not name the session")
+                            : QStringLiteral("LOCK TABLES, by one of these: %1").arg(nameSessions(idle))}};
 }
 
 QString nameSessions(const QStringList &sessions)

@@ -84,13 +84,18 @@ Result<QStringList> accountsIgnoringReadOnly(Session &session, const ServerVersi
 /// transaction that has changed nothing, such as backups, are spared. Returns the names of those ended.
 Result<QStringList> endIdleWriters(Session &session, const ServerVersion &version);
 
+struct BlockingSessions {
+    QStringList texts;
+    QList<qint64> killable{}; ///< those that are certainly in the way, and whose end releases no waiting commit
+};
+
 /// The work that would be broken off, or waited for, if the server became read-only now:
 /// transactions with changes, prepared XA transactions and statements that change tables, each once
 /// it has run for a second, and locked tables where the server tells of them (MySQL 8.0 and later).
-Result<QStringList> writersInTheWay(Session &session, const ServerVersion &version);
-/// The same as a text, for a server that could not be made read-only. If the server does not
+Result<BlockingSessions> writersInTheWay(Session &session, const ServerVersion &version);
+/// The same for a server that could not be made read-only. If the server does not
 /// tell which session has locked tables, idle sessions are named, since one of them may have.
-QString whoHoldsLocks(Session &session, const ServerVersion &version);
+BlockingSessions whoHoldsLocks(Session &session, const ServerVersion &version);
 
 /// `session 12 of app@db1:4711, for 40 s, and 3 more`
 QString nameSessions(const QStringList &sessions);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/writes/handover.h"
 
+#include "model/planning/plan/plan.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/replication/waitingsteps.h"
 #include "server/steps/sessions/clientsessions.h"
@@ -32,13 +33,20 @@ static void writeTablesOut(ServerJob &job)
     (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
 }
 
+/// `pattern` has %1 for the server, and %2 for the sessions. The reason's third argument is a session that an operator may kill.
+static Error blockedBySessions(const QString &pattern, const InstanceKey &server, const BlockingSessions &sessions)
+{
+    const QString id = sessions.killable.isEmpty() ? QString() : QString::number(sessions.killable.first());
+    return cannotPlan(u"blocked-by-session", pattern, {server.toString(), nameSessions(sessions.texts), id});
+}
+
 StepOutcome awaitWriters(ServerJob &job, const Clock &clock, Deadline deadline)
 {
     while (true) {
-        const Result<QStringList> writers = writersInTheWay(job.link, job.instance.version);
+        const Result<BlockingSessions> writers = writersInTheWay(job.link, job.instance.version);
         if (!writers.ok())
             return failed(writers.error());
-        if (writers->isEmpty()) {
+        if (writers->texts.isEmpty()) {
             constexpr Duration kLongest = 3s;
             if (!deadline.passed(clock.now() + kLongest))
                 writeTablesOut(job);
@@ -46,10 +54,9 @@ StepOutcome awaitWriters(ServerJob &job, const Clock &clock, Deadline deadline)
         }
         constexpr Duration kLook = 500ms; // what another look may take
         if (deadline.passed(clock.now() + kLook))
-            return failed({ErrorCode::Conflict,
-                           QStringLiteral("%1 is in use: %2. Wait, or run the statement in parentheses, and try again")
-                               .arg(job.instance.key.toString(), nameSessions(*writers)),
-                           0});
+            return failed(blockedBySessions(
+                QStringLiteral("%1 is in use: %2. Wait, or run the statement in parentheses, and try again"),
+                job.instance.key, *writers));
         std::this_thread::sleep_for(100ms);
     }
 }
@@ -67,10 +74,8 @@ StepOutcome setReadOnly(ServerJob &job, const Policy &policy)
     if (done.ok() || done.error().native != kLockWaitTimeout)
         return ended(done, QStringLiteral("made read-only"));
     (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
-    return failed({ErrorCode::Conflict,
-                   QStringLiteral("%1 accepts writes as before, because a session holds a lock: %2")
-                       .arg(job.instance.key.toString(), whoHoldsLocks(job.link, job.instance.version)),
-                   0});
+    return failed(blockedBySessions(QStringLiteral("%1 accepts writes as before, because a session holds a lock: %2"),
+                                    job.instance.key, whoHoldsLocks(job.link, job.instance.version)));
 }
 
 StepOutcome closeForHandover(ServerJob &job, const Policy &policy)
@@ -110,8 +115,9 @@ Status holdWriters(ServerJob &job)
         return locked;
     }
     (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
-    return locked.error().within(QStringLiteral("a session that ignores read_only writes on %1 (%2)")
-                                     .arg(job.instance.key.toString(), whoHoldsLocks(job.link, job.instance.version)));
+    const Error blocked = blockedBySessions(QStringLiteral("a session that ignores read_only writes on %1 (%2)"),
+                                            job.instance.key, whoHoldsLocks(job.link, job.instance.version));
+    return locked.error().within(blocked.message).because(blocked.reason.code, blocked.reason.args);
 }
 
 Status freeWriters(ServerJob &job)

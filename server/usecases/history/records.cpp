@@ -41,15 +41,32 @@ Result<QList<AnalysisHistory>> Records::analysisChangelog() const
     return AnalysisTable(m_database).history();
 }
 
-static Result<QList<Job>> pausedJobsIn(Database &database)
+/// The paused jobs, and the failed ones that no later job of the same kind has replaced.
+static Result<QList<Job>> stoppedJobsIn(Database &database)
 {
     BATON_TRY(rows, KeyValueTable(database).valuesUnder(kJobsUnder.toString()));
-    QList<Job> paused;
+    QList<Job> stopped;
+    QMap<std::pair<QString, JobKind>, qint64> newest;
     for (const QString &row : std::as_const(rows)) {
-        if (const Job job = jobFrom(jsonFrom(row)); job.state == JobState::Paused)
-            paused << job;
+        const Job job = jobFrom(jsonFrom(row));
+        qint64 &id = newest[{job.order.cluster, job.order.kind}];
+        id = std::max(id, job.id);
+        if (job.state == JobState::Paused || job.hasFailed)
+            stopped << job;
     }
-    return paused;
+    stopped.removeIf([&newest](const Job &job) {
+        return job.hasFailed && job.id < newest.value({job.order.cluster, job.order.kind});
+    });
+    return stopped;
+}
+
+static void addJob(OpenItems &items, const Cluster &cluster, const Job &job)
+{
+    if (job.order.cluster != cluster.alias && !cluster.find(job.plan.master))
+        return;
+    // A switchover is no longer needed once the cluster has another master.
+    if (!job.hasFailed || job.order.kind != JobKind::Switchover || cluster.name == job.plan.master.toString())
+        (job.hasFailed ? items.failedJobs : items.pausedJobs).insert(job.id, publicJson(job).value(u"line").toString());
 }
 
 /// A cluster changes its name with its master, and can get another alias.
@@ -69,7 +86,7 @@ static bool changesAnyOf(const Explanation &told, const QList<InstanceKey> &chan
 Result<QList<OpenItems>> Records::openItemsOf(const QList<Explanation> &all, const RecoveryBlock &block) const
 {
     RecoveryTable recoveries(m_database);
-    BATON_TRY(jobs, pausedJobsIn(m_database));
+    BATON_TRY(jobs, stoppedJobsIn(m_database));
     BATON_TRY(unacknowledged, m_unacknowledged.all(m_clock.wall()));
     BATON_TRY(standing, recoveries.standing());
     BATON_TRY(plans, PlanTable(m_database).openPlansSince());
@@ -84,10 +101,8 @@ Result<QList<OpenItems>> Records::openItemsOf(const QList<Explanation> &all, con
             if (changesAnyOf(told, changed.at(i)))
                 history.plans.append({plans.at(i).first, m_clock.wall() - plans.at(i).second});
         }
-        for (const Job &job : std::as_const(jobs)) {
-            if (job.order.cluster == cluster.alias || cluster.find(job.plan.master))
-                history.pausedJobs.insert(job.id, publicJson(job).value(u"line").toString());
-        }
+        for (const Job &job : std::as_const(jobs))
+            addJob(history, cluster, job);
         for (const UnacknowledgedRecovery &one : std::as_const(unacknowledged)) {
             if ((told.ofCluster || told.server == cluster.master())
                 && wasRecoveredIn(cluster, one.clusterAlias, one.successor))

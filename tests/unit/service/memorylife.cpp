@@ -319,6 +319,9 @@ QString MemoryLife::live(const QString &act)
         m_world.servers.with(host, [](MemoryServer &one) { one.handshake = {}; });
     }
     m_isAlone = parts.size() == 1 && jobsIn(JobState::Scheduled).isEmpty();
+    const bool wasQuiet = m_isAlone && problemsOfCluster().isEmpty()
+        && m_site.openAlerts().filter(QRegularExpression(u"^(?!alert.recovery)"_s)).isEmpty();
+    const qsizetype firstEvent = m_site.pager.events().size();
     QStringList said;
     std::vector<std::thread> others;
     if (std::any_of(parts.cbegin(), parts.cend(), [](const QString &part) {
@@ -343,7 +346,9 @@ QString MemoryLife::live(const QString &act)
         other.join();
     said.removeAll(QString());
     write();
-    const QString wrong = rest();
+    QString wrong = rest();
+    if (wrong.isEmpty() && wasQuiet)
+        wrong = needlessAlert(act, firstEvent);
     write();
     return wrong.isEmpty() || said.isEmpty() ? wrong : u"%1\nThe command said: %2"_s.arg(wrong, said.join(u'\n'));
 }

@@ -151,6 +151,8 @@ private:
     // The laws of the verdict (memoryverdicts.cpp).
     QString evidentFault(const Seen &seen) const;
     QStringList wrongVerdicts(const Seen &seen) const;
+    QList<ClusterProblem> problemsOfCluster() const;
+    QString needlessAlert(const QString &act, qsizetype firstEvent) const;
 
     static constexpr QStringView kOtherMaster = u"x"; ///< of a second cluster, which Baton does not recover
 

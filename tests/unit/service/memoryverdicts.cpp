@@ -29,9 +29,10 @@ QString MemoryLife::evidentFault(const Seen &seen) const
 /// Whether the problem can be true although all servers replicate and nothing is paused.
 static bool needsNoFault(const ClusterProblem &problem)
 {
-    static const QStringList kCodes{u"lost-transactions"_s, u"hook-failed"_s,     u"errant"_s,
-                                    u"skipped"_s,           u"starts-writable"_s, u"offline-mode"_s,
-                                    u"failover-risk"_s,     u"not-protected"_s,   u"failover-blocked"_s};
+    static const QStringList kCodes{
+        u"lost-transactions"_s, u"hook-failed"_s,        u"errant"_s,        u"skipped"_s,
+        u"starts-writable"_s,   u"offline-mode"_s,       u"failover-risk"_s, u"not-protected"_s,
+        u"failover-blocked"_s,  u"old-master-written"_s, u"job-failed"_s};
     return kCodes.contains(problem.what.code);
 }
 
@@ -39,11 +40,7 @@ static bool needsNoFault(const ClusterProblem &problem)
 QStringList MemoryLife::wrongVerdicts(const Seen &seen) const
 {
     const FleetPtr fleet = m_service->watch.fleet();
-    QList<ClusterProblem> problems;
-    for (const Assessment &one : m_service->real.assessments.all()) {
-        if (m_world.hosts.contains(one.cluster.section(u':', 0, 0)))
-            problems << one.problems;
-    }
+    const QList<ClusterProblem> problems = problemsOfCluster();
     QStringList wrong;
     const QString fault = evidentFault(seen);
     if (!fault.isEmpty() && problems.isEmpty())
@@ -64,6 +61,39 @@ QStringList MemoryLife::wrongVerdicts(const Seen &seen) const
         }
     }
     return wrong;
+}
+
+QList<ClusterProblem> MemoryLife::problemsOfCluster() const
+{
+    QList<ClusterProblem> problems;
+    for (const Assessment &one : m_service->real.assessments.all()) {
+        if (m_world.hosts.contains(one.cluster.section(u':', 0, 0)))
+            problems << one.problems;
+    }
+    return problems;
+}
+
+/// After an undisturbed act that began with the state OK: an alert about a server that has no problem now, so that the plan caused it.
+QString MemoryLife::needlessAlert(const QString &act, qsizetype firstEvent) const
+{
+    static const QStringList kWithPlan{u"switch"_s, u"force"_s, u"relocate"_s, u"schedule"_s,
+                                       u"kill"_s,   u"tear"_s,  u"last"_s};
+    if (!kWithPlan.contains(act.section(u' ', 0, 0)) && act != u"roll ok")
+        return {};
+    QSet<QString> troubled;
+    for (const ClusterProblem &problem : problemsOfCluster()) {
+        if (!problem.consequences.isEmpty()) // those concern the master
+            return {};
+        troubled << problem.servers.value(0).toString();
+    }
+    for (const QJsonObject &event : m_site.pager.events().mid(firstEvent)) {
+        const QJsonValue data = event[u"data"];
+        const QString server = data[u"server"].toString();
+        if (data[u"status"] == u"firing"_s && event[u"type"] != u"alert.recovery"_s
+            && m_world.hosts.contains(server.section(u':', 0, 0)) && !troubled.contains(server))
+            return u"an alert has fired for a state that a plan passes through: "_s + data[u"summary"].toString();
+    }
+    return {};
 }
 
 } // namespace baton::test

@@ -73,12 +73,13 @@ class TstAssessments : public QObject
         void disturb(QRandomGenerator &random)
         {
             const QString host = world.hosts.at(1 + random.bounded(int(world.hosts.size()) - 1));
-            switch (random.bounded(6)) {
+            switch (random.bounded(7)) {
             case 0: return stop(host);
             case 1: return servers.with(host, [](MemoryServer &server) { server.stopReplication(false, true); });
             case 2: return void(service->make(u"detach-replica-master-host"_s, host));
             case 3: return void(service->make(u"relocate"_s, host, u"b"_s));
             case 4: return void(service->real.marking.beginDowntime(u"dba"_s, {u"a"_s, 3306}, u"dba"_s, u"work"_s, 1h));
+            case 5: return void(service->make(u"reset-replica"_s, host));
             default: return servers.kill(host);
             }
         }
@@ -366,6 +367,109 @@ private Q_SLOTS:
         VirtualTime::pass(50s);
         const auto isProblem = [](const QJsonObject &event) { return event[u"type"] == u"alert.problem"_s; };
         QCOMPARE(std::ranges::any_of(shop.site.pager.events(), isProblem), seconds > 30);
+    }
+
+    void aReplicaThatWasResetStaysInItsCluster()
+    {
+        MemoryShop shop;
+        shop.world.servers.with(u"c"_s, [](MemoryServer &server) { server.link = {}; });
+        VirtualTime::pass(60s);
+        const QList<Assessment> all = shop.service->real.assessments.all();
+        QCOMPARE(all.size(), 1);
+        QVERIFY(all.first().state() == ClusterState::Warning);
+        QCOMPARE(all.first().problems.first().what.code, u"reset-replica");
+        QCOMPARE(shop.site.openAlerts(), QStringList{u"alert.replica c"_s});
+        QCOMPARE(runPrinted(*shop.service, all.first().problems.first().commands.first()), u"");
+        VirtualTime::pass(60s);
+        QVERIFY(shop.service->real.assessments.all().first().state() == ClusterState::Ok);
+        QCOMPARE(shop.site.openAlerts(), QStringList());
+    }
+
+    void aResetReplicaIsNoMasterUntilSomebodyPromotesIt()
+    {
+        Site site(DurabilityPolicy::Lossless, u"a b"_s);
+        site.policy.recoverNonWriteableMaster = true;
+        site.start(DurabilityPolicy::Lossless);
+        site.servers.write(u"a"_s);
+        QCOMPARE(site.verdict(), u"ok");
+        site.servers.with(u"b"_s, [](MemoryServer &server) { server.link = {}; });
+        QCOMPARE(site.verdict(), u"not-ready, reset-replica b");
+        site.servers.kill(u"a"_s);
+        QVERIFY(site.verdict().endsWith(u" a, reset-replica-cannot-rejoin b"));
+        QCOMPARE(site.service->make(u"set-writeable"_s, u"b"_s), u"");
+        VirtualTime::pass(10s);
+        site.servers.start(u"a"_s);
+        VirtualTime::pass(60s);
+        QVERIFY(site.servers.state(u"a"_s).isOn(u"read_only"_s));
+    }
+
+    void theMasterComesBeforeAStoppedReplicaThatWouldLoseRows()
+    {
+        Site site(DurabilityPolicy::Unmanaged, u"a b"_s);
+        site.stop(u"b"_s);
+        site.servers.write(u"a"_s);
+        VirtualTime::pass(10s);
+        site.servers.kill(u"a"_s);
+        QVERIFY(site.verdict().startsWith(u"failed"));
+        QCOMPARE(site.last.problems.last().action.code, u"start-server");
+        QCOMPARE(site.last.problems.last().price.code, u"failover-needs-io-thread");
+    }
+
+    void aDroppedJobIsAProblemUntilItIsAborted()
+    {
+        Site site;
+        QCOMPARE(site.verdict(), u"ok");
+        JobBook &jobs = site.service->real.jobBook;
+        const JobOrder order{.kind = JobKind::Switchover,
+                             .cluster = u"a:3306"_s,
+                             .destination = {u"b"_s, 3306},
+                             .at = site.world.clock.wall() + 10s,
+                             .window = 60s};
+        QVERIFY(jobs.submit(order, {}).ok());
+        site.servers.kill(u"b"_s);
+        VirtualTime::pass(80s);
+        site.servers.start(u"b"_s);
+        QCOMPARE(site.verdict(), u"warning, job-failed ");
+        QCOMPARE(parsePrinted(site.last.problems.first().commands.first())->command, u"abort-job");
+        QVERIFY(jobs.control(1, JobControl::Abort, u"dba"_s)->state == JobState::Dropped);
+        QCOMPARE(site.verdict(), u"ok");
+    }
+
+    void theRemedyNamesWhyTheOnlyReplicaCannotAcknowledge()
+    {
+        Site site(DurabilityPolicy::Lossless, u"a b"_s);
+        QCOMPARE(site.verdict(), u"ok");
+        site.servers.with(u"b"_s, [](MemoryServer &server) { server.link.delay = 3600; });
+        QCOMPARE(site.verdict(), u"not-ready, not-protected a");
+        QVERIFY(toText(site.last.problems.first().action).contains(u"because it is delayed"));
+    }
+
+    void aForcedFailoverIsAdvisedOnlyWithItsPrice()
+    {
+        Site site(DurabilityPolicy::Lossless, u"a b"_s);
+        QCOMPARE(site.verdict(), u"ok");
+        QVERIFY(site.service->real.marking.beginDowntime(u"dba"_s, {u"b"_s, 3306}, u"dba"_s, u"work"_s, 1h).ok());
+        VirtualTime::pass(5s);
+        site.servers.kill(u"a"_s);
+        QVERIFY(site.verdict().startsWith(u"failed"));
+        QVERIFY(std::ranges::any_of(site.last.problems, [](const ClusterProblem &one) {
+            return one.riskyCommand && one.riskyCommand->name == u"force-master-failover"
+                && one.price.code == u"may-lose-rows";
+        }));
+    }
+
+    void refusalsAndWarningsHaveCodes()
+    {
+        Site site;
+        QCOMPARE(site.verdict(), u"ok");
+        auto &changes = site.service->changes;
+        QCOMPARE(changes.preview({u"skip-query"_s, {u"b"_s, 3306}}).error().reason,
+                 (ReasonCode{u"nothing-to-skip"_s, {u"b:3306"_s}}));
+        const Plan plan = *changes.preview({u"set-read-only"_s, {u"a"_s, 3306}});
+        const QJsonObject json = previewJson(plan, *site.service->watch.fleet(), site.policy, site.world.clock.now());
+        QCOMPARE(json[u"warningReasons"].toArray().size(), plan.warnings.size());
+        QCOMPARE(json[u"warningReasons"][0][u"code"].toString(), u"stops-writes");
+        QCOMPARE(json[u"warningReasons"][0][u"args"][0].toString(), u"a:3306");
     }
 
     void argumentsStayText()

@@ -64,10 +64,11 @@ private Q_SLOTS:
                                  {u"3"_s, u"1"_s, u"40"_s}, // replication's
                                  {u"7"_s, u"1"_s, u"1"_s},  // young
                                  {u"0"_s, u"1"_s, u"9"_s}})});
-        const Result<QStringList> found = writersInTheWay(session, kMariaDb);
+        const Result<BlockingSessions> found = writersInTheWay(session, kMariaDb);
         QVERIFY(found.ok());
+        QCOMPARE(found->killable, (QList<qint64>{6, 9}));
         QCOMPARE(
-            *found,
+            found->texts,
             (QStringList{
                 u"session 6 of app@h:6: a transaction with 3 changed rows, for 40 s (KILL 6)"_s,
                 u"a prepared XA transaction without a session, for 9 s (XA COMMIT or XA ROLLBACK, with the XID that XA RECOVER shows)"_s,
@@ -84,10 +85,9 @@ private Q_SLOTS:
                 {{u"6"_s, u"app"_s, u"h:6"_s, u"Query"_s, u"9"_s, u"Commit"_s, u"COMMIT"_s},
                  {u"7"_s, u"app"_s, u"h:7"_s, u"Query"_s, u"9"_s, u"Waiting for semi-sync ACK"_s, u"COMMIT"_s}}))
             .then({transactions({{u"6"_s, u"3"_s, u"9"_s}})});
-        QVERIFY(writersInTheWay(session, kMariaDb)
-                    .valueOr({})
-                    .value(0)
-                    .endsWith(u"(do not kill it while commits wait for semi-sync)"));
+        const BlockingSessions found = writersInTheWay(session, kMariaDb).valueOr({});
+        QVERIFY(found.killable.isEmpty());
+        QVERIFY(found.texts.value(0).endsWith(u"(do not kill it while commits wait for semi-sync)"));
     }
 
     /// It is over before anything could wait for it.
@@ -96,7 +96,7 @@ private Q_SLOTS:
         ScriptedSession session;
         session.then(sessions({{u"6"_s, u"dba"_s, u"h:6"_s, u"Query"_s, u"0"_s, u"init"_s, u"DROP TABLE t"_s}}))
             .then({transactions({})});
-        QCOMPARE(writersInTheWay(session, kMariaDb).valueOr({u"an error"_s}), QStringList());
+        QCOMPARE(writersInTheWay(session, kMariaDb).valueOr({{u"an error"_s}}).texts, QStringList());
     }
 
     /// Other clients of its group would be told that their commits succeeded.
@@ -144,7 +144,7 @@ private Q_SLOTS:
         ScriptedSession session;
         session.then(sessions({})).then({transactions({})});
         session.then({oneRow({{u"id"_s, u"6"_s}, {u"user"_s, u"app"_s}, {u"host"_s, u"h:6"_s}, {u"time"_s, u"40"_s}})});
-        QCOMPARE(writersInTheWay(session, kMySql).valueOr({}),
+        QCOMPARE(writersInTheWay(session, kMySql).valueOr({}).texts,
                  QStringList{u"session 6 of app@h:6: locked tables, for 40 s (KILL 6)"_s});
     }
 

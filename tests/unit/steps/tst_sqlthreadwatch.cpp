@@ -206,7 +206,7 @@ private Q_SLOTS:
                                 u"ALTER TABLE t FORCE"_s}}))
             .then({ResultSet()})
             .then({oneRow({{u"id"_s, u"7"_s}})});
-        QCOMPARE(writersInTheWay(session, ServerVersion::parse(u"8.4.2"_s)).valueOr({}),
+        QCOMPARE(writersInTheWay(session, ServerVersion::parse(u"8.4.2"_s)).valueOr({}).texts,
                  (QStringList{u"a lock that a DDL statement waits for, held by session 7 of app@h, for 20 s (KILL 7)"_s,
                               u"session 8 of dba@h: a DDL statement, for 9 s (KILL 8)"_s}));
     }
@@ -217,7 +217,7 @@ private Q_SLOTS:
         session.then(processList({}))
             .then({oneRow({{u"id"_s, u"0"_s}, {u"changed"_s, u"1"_s}, {u"time"_s, u"9"_s}})})
             .then({oneRow({{u"formatID"_s, u"1"_s}, {u"gtrid_length"_s, u"2"_s}, {u"data"_s, u"0x616263"_s}})});
-        const QString said = writersInTheWay(session, ServerVersion::parse(u"8.4.2"_s)).valueOr({}).value(0);
+        const QString said = writersInTheWay(session, ServerVersion::parse(u"8.4.2"_s)).valueOr({}).texts.value(0);
         QVERIFY2(said.endsWith(u"or XA ROLLBACK X'6162',X'63',1)"), qPrintable(said));
     }
 };
