@@ -107,7 +107,8 @@ void PlannedChange::send(const QString &parameter, const QString &value, std::ch
 {
     QStringList path = m_operation;
     QList<std::pair<QString, QString>> query{{parameter, value}};
-    if (verb() == u"rejoin" && path.size() == 4) // a destination as host:port is no part of the path
+    if ((verb() == u"rejoin" || verb() == u"rebuild")
+        && path.size() == 4) // a destination as host:port is no part of the path
         query = {{parameter, value}, {QStringLiteral("below"), path.takeLast()}};
     if (verb() == u"recover") // the service then checks at each step that nothing is lost
         query.append({QStringLiteral("accept-loss"), QStringLiteral("0")});

@@ -52,8 +52,10 @@ ServerRole::Value roleOf(const FleetState &state, const KnownServer &known, int 
     if (server.isCoMaster)
         return ServerRole::CoMaster;
     if (!server.instance.isReplica())
-        return (known.isFormerMaster || isLostInRecovery(server.marks)) && replicas == 0 ? ServerRole::Orphan
-                                                                                         : ServerRole::Master;
+        return (known.isFormerMaster || isLostInRecovery(server.marks) || state.folded.contains(known.key()))
+                && replicas == 0
+            ? ServerRole::Orphan
+            : ServerRole::Master;
     const KnownServerPtr master = state.find(server.instance.replication.master);
     if (!master || state.clusterOf(*master) != state.clusterOf(known))
         return ServerRole::Orphan;

@@ -143,8 +143,8 @@ static void dropRefusedCommands(const Explanation &told, ClusterProblem &problem
     const auto check = [&told](const AdvisedCommand &command) -> Status {
         if (!command.server.isValid() || !changeCommand(command.name))
             return Done{};
-        return told.wouldAccept(
-            {command.name, command.server, InstanceKey::fromString(command.options.value(u"to"_s)).valueOr({})});
+        const QString other = command.options.value(u"to"_s, command.options.value(u"from"_s));
+        return told.wouldAccept({command.name, command.server, InstanceKey::fromString(other).valueOr({})});
     };
     if (const Status may = problem.commands.isEmpty() ? Done{} : check(problem.commands.first()); !may) {
         problem.commands.clear();

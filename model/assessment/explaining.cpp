@@ -189,6 +189,8 @@ Explanation explainWithStrays(const ClusterPtr &cluster, const QList<ServerPtr> 
         const bool wasMaster = cluster->formerNames.contains(server->key().toString()) && !hasSource;
         if (wasMaster || isFormerMasterAlone(*server))
             told.oldMasters << strayOf(server, {}, *all.fleet, *all.policy);
+        else if (master && !hasSource && master->observation.origin.clusterName == server->key().toString())
+            told.oldMasters << strayOf(server, master->key(), *all.fleet, *all.policy);
         else if (master)
             told.lostReplicas << strayOf(server, master->key(), *all.fleet, *all.policy);
     }

@@ -61,7 +61,13 @@ void addStructure(const Explanation &told, const Finding &finding, Found &found)
 
 ClusterProblem readOnlyMasterProblem(const InstanceKey &key)
 {
-    return {ClusterState::Failed, {u"master-read-only", {key.toString()}}, {key}, {u"check-no-other-master"}};
+    return {ClusterState::Failed,
+            {u"master-read-only", {key.toString()}},
+            {key},
+            {u"check-no-other-master"},
+            {},
+            AdvisedCommand{u"set-writeable"_s, key},
+            {u"may-add-master"}};
 }
 
 ClusterProblem noWriterProblem(const Cluster &cluster, const Finding &finding)
@@ -73,7 +79,7 @@ ClusterProblem noWriterProblem(const Cluster &cluster, const Finding &finding)
                 {u"master-read-only", {key.toString()}},
                 {key},
                 remedyAction(current.error().message)};
-    return {ClusterState::Failed, {u"no-writer", {finding.description}}, {key}, {u"check-no-other-master"}};
+    return readOnlyMasterProblem(key);
 }
 
 ClusterProblem findingProblem(const FindingView &view)

@@ -110,7 +110,7 @@ Wording obstacleAt(const Explanation &told, const Server &server)
     return found == told.repairs.end() ? Wording() : remedyAction(found->obstacle);
 }
 
-ClusterProblem refusedRejoinProblem(const Explanation::Stray &stray, QStringView code)
+ClusterProblem refusedRejoinProblem(const Explanation::Stray &stray, QStringView code, const InstanceKey &master)
 {
     const Error &refusal = stray.mayRejoin.error();
     if (refusal.reason.code != u"needs-rebuild")
@@ -118,10 +118,13 @@ ClusterProblem refusedRejoinProblem(const Explanation::Stray &stray, QStringView
     const QStringList &args = refusal.reason.args; // five if it has errant transactions
     const QString why =
         args.size() < 5 ? refusal.message : toClause({u"needs-rebuild", {args[0], args[1], args[4], args[3]}});
-    return withRebuild(warningAbout(*stray.server, code, {why}, {u"fix-or-copy-rows"}));
+    ClusterProblem problem = withRebuild(warningAbout(*stray.server, code, {why}, {u"fix-or-copy-rows"}));
+    if (master.isValid() && isDetachedByHand(*stray.server)) // no record tells a rebuild its cluster
+        problem.riskyCommand = AdvisedCommand{u"rebuild"_s, stray.server->key(), {}, {{u"from"_s, master.toString()}}};
+    return problem;
 }
 
-/// Adds the command that rejoins the server, or says why it cannot. Only an old master needs no `master`.
+/// Adds the command that rejoins the server, or says why it cannot. Baton knows the `master` of one that it has replaced.
 ClusterProblem withRejoin(ClusterProblem problem, const Explanation::Stray &stray, QStringView refusedCode,
                           const InstanceKey &master = {})
 {
@@ -133,7 +136,7 @@ ClusterProblem withRejoin(ClusterProblem problem, const Explanation::Stray &stra
     else if (stray.mayRejoin.ok())
         problem.commands = {rejoin};
     else
-        return refusedRejoinProblem(stray, refusedCode);
+        return refusedRejoinProblem(stray, refusedCode, master);
     return problem;
 }
 
@@ -150,8 +153,9 @@ ClusterProblem oldMasterProblem(const Explanation &told, const Explanation::Stra
     if (!server.instance.readOnly)
         return {
             ClusterState::Failed, {u"old-master-writable", {key.toString()}}, {key}, {}, {{u"set-read-only"_s, key}}};
+    const bool wasReplacedByHand = !told.cluster->find(key) && !told.cluster->formerNames.contains(key.toString());
     return withRejoin(warningAbout(server, u"old-master-detached", {}, obstacleAt(told, server)), old,
-                      u"old-master-cannot-rejoin");
+                      u"old-master-cannot-rejoin", wasReplacedByHand ? told.cluster->master()->key() : InstanceKey());
 }
 
 ClusterProblem resetReplicaProblem(const Explanation::Stray &reset, const InstanceKey &master)

@@ -17,6 +17,16 @@ static bool isLeftOver(const Cluster &tree)
     return root && (isLostInRecovery(root->marks) || (!hasAlias && !tree.successorCluster.isEmpty()));
 }
 
+/// For a master that is alone and accepts no writes: the former replica that somebody has promoted by hand.
+static InstanceKey successorByHand(const Cluster &tree)
+{
+    if (tree.servers.size() != 1 || tree.alias != tree.name || isWritableMaster(*tree.master()))
+        return {};
+    const auto other = std::ranges::find_if(
+        tree.otherMasters, [](const OtherMaster &one) { return one.isWritable && one.since != Wall{}; });
+    return other == tree.otherMasters.end() ? InstanceKey() : other->key;
+}
+
 /// The source from which the tree was detached, unless it has become a cluster of its own.
 static InstanceKey formerSourceOf(const Cluster &tree)
 {
@@ -33,7 +43,8 @@ QHash<QString, QList<ServerPtr>> strayServers(const FleetSnapshot &fleet)
     QHash<QString, QList<ServerPtr>> strays;
     for (const ClusterPtr &tree : fleet.clusters) {
         const bool isStray = isLeftOver(*tree);
-        const InstanceKey source = formerSourceOf(*tree);
+        const InstanceKey successor = successorByHand(*tree);
+        const InstanceKey source = successor.isValid() ? successor : formerSourceOf(*tree);
         for (const ServerPtr &server : tree->servers) {
             const std::optional<PendingRepair> &pending = server->marks.record->repair;
             if (!isStray && !pending && !source.isValid())

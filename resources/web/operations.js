@@ -5,6 +5,9 @@ import { THREAD, address, clusterTitle, hasSqlError, isLost, isReplica } from '.
 import { t } from './i18n.js';
 import { path } from './routes.js';
 
+/** @param {Action} action */
+const withDestination = ({ kind, target, onto }) => path(kind, ...target) + (onto ? query({ below: onto }) : '');
+
 /** @param {Record<string, string>} values */
 const query = values => `?${Object.entries(values).map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&')}`;
 /** @returns {Field} */
@@ -55,8 +58,8 @@ const OPERATIONS = {
   'force-master-takeover': () => ({
     title: t('Force failover to this server'), preview: 'plan', isDangerous: true, path: toThisServer('force-master-takeover'),
   }),
-  'rejoin': () => ({ title: t('Rejoin'), preview: 'plan', path: ({ kind, target, onto }) => path(kind, ...target) + (onto ? query({ below: onto }) : '') }),
-  'rebuild': () => ({ title: t('Rebuild'), preview: 'plan', isDangerous: true }),
+  'rejoin': () => ({ title: t('Rejoin'), preview: 'plan', path: withDestination }),
+  'rebuild': () => ({ title: t('Rebuild'), preview: 'plan', isDangerous: true, path: withDestination }),
   'reattach-replica-master-host': () => ({ title: t('Reattach'), preview: 'plan' }),
   'reset-replica': () => ({ title: t('Reset replication'), preview: 'plan', isDangerous: true }),
   'undo': () => ({ title: t('Undo the last move'), preview: 'plan' }),
@@ -136,7 +139,7 @@ export const keyOf = name => ({ Hostname: name.slice(0, name.lastIndexOf(':')), 
 /** @param {AdvisedCommand} command @param {Problem} problem @param {Cluster} cluster @returns {Action} */
 export function advisedAction({ name, server, cluster: alias, options }, problem, cluster) {
   if (name === 'failover') return serverAction('accept-loss' in options ? 'failover-with-loss' : 'failover', keyOf(problem.servers[0]), cluster);
-  if (server) return { ...serverAction(name, keyOf(server), cluster), onto: options.to };
+  if (server) return { ...serverAction(name, keyOf(server), cluster), onto: options.to ?? options.from };
   return { ...clusterAction(name === 'resume' ? 'resume-failover' : name, cluster), target: [options.job ?? alias].filter(Boolean) };
 }
 

@@ -3,7 +3,7 @@
 // Markup of the service's statement about a cluster, and of the results of doctor. The page adds no judgement of its own.
 import { h } from './dom.js';
 import { levelText, verdict, worstFirst } from './health.js';
-import { serviceText, t } from './i18n.js';
+import { serviceText, t, wordingText } from './i18n.js';
 import { badge, list, note } from './parts.js';
 import { path } from './routes.js';
 
@@ -22,9 +22,15 @@ export function statementSummary(state) {
   return state.readiness.map(({ statement }) => h('p.summary', statement.summary.map(serviceText).join(' '), { title: headline(statement) }));
 }
 
+/**
+ * The headline of a failed cluster must not be its protection.
+ * @param {ClusterState} cluster @param {Statement} statement
+ */
+const failureText = ({ state, problems }, { lines }) => state === 'failed' && lines.some(line => line.kind === 'protection') && wordingText(problems[0]);
+
 /** @param {ClusterState} state */
 export const statementView = state => h('div', state.readiness.length
-  ? state.readiness.map(({ statement }) => h(`div.statement.${state.level}`, h('p', headline(statement))))
+  ? state.readiness.map(({ statement }) => h(`div.statement.${state.level}`, h('p', failureText(state, statement) || headline(statement))))
   : h('div.statement.unknown', h('p', noStatement(state))));
 
 /** @param {Check[]} checks those of one rule, the worst first */

@@ -82,10 +82,11 @@ export function topology(context, cluster, servers, fresh, state) {
     const { server, name, parent } = branch;
     const judged = serverVerdict(server, fresh, state?.problems);
     const duties = { acknowledges: acknowledges(branch, state?.readiness ?? []), isReader: readers.has(name), isLocked: locked.has(name) };
-    return h(`div.card.${judged.level}${isMaster(server) ? '.master' : ''}`, [
+    const isDetached = state?.detached.some(one => one.server === name);
+    return h(`div.card.${judged.level}${isMaster(server) && !isDetached ? '.master' : ''}`, [
       h('div.head', [
         serverLink(server.Key, name.replace(`${domain}:`, ':')),
-        (!isReplica(server) || server.IsCoMaster) && h('span.role', roleText(server)),
+        (!isReplica(server) || server.IsCoMaster) && h('span.role', isDetached ? t('Detached') : roleText(server)),
         lagText(server) && h('span.lag', t('Lag: %1', lagText(server) || '')),
       ], { title: name }),
       h('div.chips', [judged.level !== 'ok' && badge(judged), ...chipsOf(server, duties)]),

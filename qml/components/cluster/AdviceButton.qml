@@ -51,6 +51,6 @@ BButton {
     dangerous: Boolean(command) && command.line === problem?.riskyCommand?.line
     text: command ? titleOf(command.name) + "…" : ""
     tip: dangerous ? Phrases.verdict(problem?.price) : command?.line ?? ""
-    onClicked: follow(Navigation, verb, command.name === "failover" ? problem.servers[0] : command.server, command.options.to ?? "",
-                      dialogs[command.name], pages[command.name])
+    onClicked: follow(Navigation, verb, command.name === "failover" ? problem.servers[0] : command.server,
+                      command.options.to ?? command.options.from ?? "", dialogs[command.name], pages[command.name])
 }
