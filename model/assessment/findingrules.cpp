@@ -79,6 +79,8 @@ ClusterProblem noWriterProblem(const Cluster &cluster, const Finding &finding)
                 {u"master-read-only", {key.toString()}},
                 {key},
                 remedyAction(current.error().message)};
+    if (master && isFenced(master->marks))
+        return {ClusterState::Failed, {u"fenced", {finding.description}}, {key}, {u"check-no-other-master"}};
     return readOnlyMasterProblem(key);
 }
 

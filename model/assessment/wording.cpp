@@ -27,6 +27,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"analysis", u"%1: %2"},
     {u"split-brain", u"%1: %2"},
     {u"replaced-by-hand", u"%2 has become the master in place of %1, and Baton makes no other server writable."},
+    {u"fenced", u"%1"},
     {u"master-read-only", u"%1 is read-only."},
     {u"alone-read-only", u"%1 is read-only, and has neither a source nor replicas."},
     {u"commits-wait", u"Commits on the master wait, because no replica acknowledges them."},

@@ -308,8 +308,9 @@ class FollowingAdvice(WithVerbs):
     def test_a_detached_replica_is_not_first_advised_to_take_writes(self):
         lone = self.sb.node("n3")
         lone.sql(f"STOP {self.kind.replica_word}; RESET {self.kind.replica_word} ALL")
-        self.await_output("Next: .*baton rejoin .* --to MASTER`.\n  Otherwise: .*set-writeable.*\n.*second master", "explain", lone.address)
-        self.verb(0, "rejoin", lone.address, "--to", self.sb.master.address, "--yes")
+        self.await_output(f"Run: baton rejoin {lone.address} --to {self.sb.master.address}", "explain", lone.address)
+        self.assertNotIn("set-writeable", self.verb(1, "explain", lone.address))
+        self.follow_advice("its replication was reset")
         self.await_ok()
 
     def test_a_failover_that_can_lose_rows_comes_second_and_needs_its_flag(self):
