@@ -6,6 +6,7 @@
 #include "model/assessment/replicationtrouble.h"
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
+#include "model/gtid/transactions.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/lineage.h"
 #include "model/topology/skippedtransactions.h"
@@ -53,6 +54,13 @@ Wording actionForDownReplica(const Cluster &cluster, const Server &replica, cons
     return {u"keep-relay-log", {replica.key().toString(), source->key().toString()}};
 }
 
+/// Only where that is certain before the IO thread has tried.
+bool needsPurgedLogs(const Server &replica, const Server &source)
+{
+    return replica.instance.usesGtid() && hasAppliedAll(replica.instance)
+        && goneFrom(source.instance, replica.instance) > 0;
+}
+
 std::optional<ClusterProblem> replicationProblem(const Cluster &cluster, const Server &replica)
 {
     const Replication &link = replica.instance.replication;
@@ -62,13 +70,17 @@ std::optional<ClusterProblem> replicationProblem(const Cluster &cluster, const S
         return warningAbout(
             replica, replica.observation.contact == Contact::Alive ? QStringView(u"cannot-probe") : u"replica-down", {},
             actionForDownReplica(cluster, replica, source));
-    if (!replica.observation.valid() || threadRepairOf(replica) || (source && !source->observation.valid()))
+    const bool hasSqlError = link.sqlThread == ThreadState::Stopped && !link.lastSqlError.isEmpty();
+    if (!replica.observation.valid() || threadRepairOf(replica)
+        || (source && !source->observation.valid() && !hasSqlError))
         return std::nullopt;
     const QString trouble = replicationTrouble(replica);
     if (trouble.isEmpty())
         return replica.instance.isReplicating() ? std::nullopt : std::optional(warningAbout(replica, u"connecting"));
     ClusterProblem problem = warningAbout(replica, u"not-replicating", {trouble});
-    if (link.ioThread == ThreadState::Stopped && lacksLogs(link)) {
+    if (source && !source->observation.valid()) // START REPLICA can delete a relay log that is the only copy now
+        return warningAbout(replica, u"sql-error", {trouble}, startAction(*source));
+    if (link.ioThread == ThreadState::Stopped && (lacksLogs(link) || (source && needsPurgedLogs(replica, *source)))) {
         problem.action = {u"find-binlogs"};
         return withRebuild(problem);
     }
@@ -77,7 +89,7 @@ std::optional<ClusterProblem> replicationProblem(const Cluster &cluster, const S
         problem.action = {u"check-stop"};
         problem.commands = {{u"start-replica"_s, replica.key()}};
     }
-    if (link.sqlThread != ThreadState::Stopped || link.lastSqlError.isEmpty())
+    if (!hasSqlError)
         return problem;
     problem.what.code = u"sql-error";
     problem.action = {u"fix-sql-error", {replica.key().toString()}};
@@ -212,6 +224,8 @@ void addMembers(const Explanation &told, Found &found)
             found.independent << warningAbout(*server, u"server-down", {}, startAction(*server));
         if (server->observation.valid() && instance.offlineMode)
             found.independent << warningAbout(*server, u"offline-mode");
+        if (server->observation.valid() && instance.isAtConnectionLimit)
+            found.independent << warningAbout(*server, u"connection-limit", {}, {u"free-connections"});
         if (server->observation.valid() && !instance.group.name.isEmpty() && instance.group.memberState != u"ONLINE")
             found.independent << warningAbout(*server, u"member-not-online", {instance.group.memberState});
     }

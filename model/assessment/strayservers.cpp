@@ -17,16 +17,6 @@ static bool isLeftOver(const Cluster &tree)
     return root && (isLostInRecovery(root->marks) || (!hasAlias && !tree.successorCluster.isEmpty()));
 }
 
-/// For a master that is alone and accepts no writes: the former replica that somebody has promoted by hand.
-static InstanceKey successorByHand(const Cluster &tree)
-{
-    if (tree.servers.size() != 1 || tree.alias != tree.name || isWritableMaster(*tree.master()))
-        return {};
-    const auto other = std::ranges::find_if(
-        tree.otherMasters, [](const OtherMaster &one) { return one.isWritable && one.since != Wall{}; });
-    return other == tree.otherMasters.end() ? InstanceKey() : other->key;
-}
-
 /// The source from which the tree was detached, unless it has become a cluster of its own.
 static InstanceKey formerSourceOf(const Cluster &tree)
 {

@@ -56,7 +56,8 @@ QList<ServerNotices::Family> ServerNotices::familiesOf(const FleetSnapshot &flee
         const InstanceKey above = root ? root->instance.replication.master : InstanceKey();
         const QString name = above.isDetached() ? above.reattached().toString() : cluster->name;
         // A successor may have been replaced in turn.
-        const ClusterPtr left = fleet.clusterOf(masterLeftBy(*cluster));
+        const InstanceKey promoted = successorByHand(*cluster);
+        const ClusterPtr left = fleet.clusterOf(promoted.isValid() ? promoted : masterLeftBy(*cluster));
         ClusterPtr home = successors.value(name, left ? left : cluster);
         for (qsizetype steps = 0; steps < successors.size() && successors.contains(home->name); ++steps)
             home = successors.value(home->name);

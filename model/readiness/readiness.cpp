@@ -22,7 +22,7 @@ constexpr Duration kNoticed = 200ms;
 constexpr Duration kHangNoticed = 5s;
 
 constexpr QStringView kWorstIsUnknown =
-    u"the worst case is unknown, because the candidate lags and must apply its relay log";
+    u"the worst case is unknown, because the candidate %1 lags and must apply its relay log";
 
 /// The finding of the master's death, with full proof that has stood long enough.
 Finding deathOf(const Cluster &cluster, const Server &master, const Policy &policy, Mono now)
@@ -197,7 +197,7 @@ std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &co
     readiness.worst = kHangNoticed + std::max(longestWait, readiness.silentWait) + longestUntilPromotion(*plan, policy);
     readiness.isWorstUnknown = behind > 1s; // one second is rounding
     if (readiness.isWorstUnknown)
-        readiness.warnings << kWorstIsUnknown.toString();
+        readiness.warnings << kWorstIsUnknown.arg(plan->successor.toString());
     return readiness;
 }
 

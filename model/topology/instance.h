@@ -163,8 +163,9 @@ struct Instance {
     QString versionComment;
     bool readOnly = false;
     bool superReadOnly = false;
-    bool hasInnoDbBinlog = false; ///< MariaDB's binlog_storage_engine
-    bool offlineMode = false;     ///< MySQL's offline_mode: only administrators can connect
+    bool hasInnoDbBinlog = false;     ///< MariaDB's binlog_storage_engine
+    bool offlineMode = false;         ///< MySQL's offline_mode: only administrators can connect
+    bool isAtConnectionLimit = false; ///< max_connections is used up
     QString binlogFormat;
     QString binlogRowImage;
     bool logBin = false;

@@ -100,4 +100,13 @@ InstanceKey masterLeftBy(const Cluster &tree)
     return origin.left == Wall{} && !tree.find(former) ? former : InstanceKey();
 }
 
+InstanceKey successorByHand(const Cluster &tree)
+{
+    if (tree.servers.size() != 1 || tree.alias != tree.name || isWritableMaster(*tree.master()))
+        return {};
+    const auto other = std::ranges::find_if(
+        tree.otherMasters, [](const OtherMaster &one) { return one.isWritable && one.since != Wall{}; });
+    return other == tree.otherMasters.end() ? InstanceKey() : other->key;
+}
+
 } // namespace baton

@@ -16,6 +16,9 @@ Origin originAfter(const Server &before, const Server &after, const QHash<Instan
 /// other trees, and for one with an alias of its own.
 InstanceKey masterLeftBy(const Cluster &tree);
 
+/// For a master that is alone and accepts no writes: the former replica that somebody has promoted by hand.
+InstanceKey successorByHand(const Cluster &tree);
+
 /// Sets Cluster::otherMasters. Two trees were one cluster if they have, or have had, a name in common.
 void findOtherMasters(QList<Cluster> &clusters);
 

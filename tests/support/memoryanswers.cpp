@@ -438,7 +438,7 @@ Answer startOrStop(MemoryServer &server, const Neighbours &others, bool starts, 
 ResultSet globalStatus(const MemoryServer &server, const Neighbours &others)
 {
     const QString side = server.isMariaDb() ? u"master"_s : u"source"_s;
-    Cells values{{u"Uptime"_s, QString::number((others.now - server.started) / 1s)}};
+    Cells values{{u"Uptime"_s, QString::number((others.now - server.started) / 1s)}, {u"Threads_connected"_s, u"1"_s}};
     if (server.variables.contains(u"rpl_semi_sync_%1_enabled"_s.arg(side)))
         values << Cells{
             {u"Rpl_semi_sync_%1_status"_s.arg(side), server.awaitsReplicas() ? u"ON"_s : u"OFF"_s},
@@ -496,7 +496,7 @@ Answer show(const MemoryServer &server, const Neighbours &others, const QString 
     if (statement.startsWith(u"SHOW GLOBAL VARIABLES")) {
         Cells values;
         for (const auto &[name, value] : server.variables) {
-            if (name.startsWith(u"rpl_semi_sync_") || name == u"offline_mode")
+            if (name.startsWith(u"rpl_semi_sync_") || name == u"offline_mode" || name == u"max_connections")
                 values << std::pair(name, value);
         }
         return done(table(values));

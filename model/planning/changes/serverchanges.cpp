@@ -18,6 +18,7 @@
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/groups.h"
+#include "model/topology/lineage.h"
 #include "model/topology/otherwriters.h"
 #include "model/topology/restoredservers.h"
 
@@ -413,6 +414,17 @@ static Status checkMayBeWritable(const Change &change)
     return Done{};
 }
 
+/// A server whose replication was reset has none of the later transactions of its cluster.
+void warnOfMissingTransactions(const Change &change, const Cluster &cluster)
+{
+    const ServerPtr master = change.server->depth == 0 ? change.fleet.find(masterLeftBy(cluster)) : nullptr;
+    const qint64 missing = master ? divergenceFrom({change.server}, master->instance).value_or(Divergence()).count : 0;
+    if (missing > 0)
+        change.writer.plan().warn(u"lacks-transactions",
+                                  QStringLiteral("%1 lacks transactions of its former master %2, at least %3"),
+                                  {change.name(), master->key().toString(), QString::number(missing)});
+}
+
 Status makeWriteable(const Change &change)
 {
     BATON_CHECK(checkMayBeWritable(change));
@@ -434,6 +446,7 @@ Status makeWriteable(const Change &change)
             return complete;
         change.writer.plan().warn(complete.error());
     }
+    warnOfMissingTransactions(change, cluster);
     if (const QString why = whyLossIsHidden(cluster, *change.server); !why.isEmpty())
         change.writer.plan().unknownLoss = why;
     if (const Status outside = checkOutsideGroup(change.server->instance); !outside.ok())

@@ -75,6 +75,17 @@ bool needsAlert(const Finding &finding)
         || lacksOnlyWriter(finding);
 }
 
+/// A reset replica, or a master that was replaced by hand and is back. It is at the top of a tree but no master, and has alert.replica.
+bool isDetachedMember(const FleetSnapshot &fleet, const InstanceKey &key)
+{
+    const ClusterPtr tree = fleet.clusterOf(key);
+    const ServerPtr root = tree ? tree->master() : nullptr;
+    if (!root || root->key() != key)
+        return false;
+    return fleet.find(masterLeftBy(*tree))
+        || (root->observation.valid() && root->instance.readOnly && successorByHand(*tree).isValid());
+}
+
 ServerPtr serverOfAlert(const FleetSnapshot &fleet, const QJsonObject &data)
 {
     return fleet.find(InstanceKey::parse(data[u"server"].toString()).valueOr({}));
@@ -139,8 +150,8 @@ Alerts problemAlerts(const QList<FindingView> &findings, const FleetSnapshot &fl
         if (!needsAlert(view.finding)
             || (alerts.contains(key) && view.finding.code != AnalysisCode::TwoWriteableMasters))
             continue;
-        if (const ClusterPtr tree = fleet.clusterOf(view.finding.key()); tree && fleet.find(masterLeftBy(*tree)))
-            continue; // it is no master, and has alert.replica
+        if (isDetachedMember(fleet, view.finding.key()))
+            continue;
         if (homes.isEmpty())
             homes = ServerNotices::homesOf(fleet);
         alerts.insert(key, problemData(view, clusterOfProblem(view.finding.facts, homes)));
@@ -201,7 +212,7 @@ Alerts durabilityAlerts(const QList<Readiness> &clusters, const FleetSnapshot &f
     for (const Readiness &one : clusters) {
         const Protection &protection = one.protection;
         const ServerPtr master = protection.isWanted() ? fleet.find(one.master) : nullptr;
-        if (!master || hasOwnDowntime(master->marks))
+        if (!master || hasOwnDowntime(master->marks) || isDetachedMember(fleet, one.master))
             continue;
         const QString server = one.master.toString(), key = alertKey(kDurabilityAlert, server);
         if (!master->observation.valid() && open.contains(key))

@@ -66,10 +66,11 @@ QString variablesQuestion(const Dialect &dialect)
         return QStringLiteral(
             "SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name IN "
             "('wsrep_gtid_mode', 'binlog_storage_engine', 'sync_binlog', 'innodb_flush_log_at_trx_commit', "
-            "'replicate_events_marked_for_skip')");
+            "'replicate_events_marked_for_skip', 'max_connections')");
     return QStringLiteral(
                "SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name IN ('%1', "
-               "'%2', 'offline_mode', 'sync_binlog', 'innodb_flush_log_at_trx_commit', 'relay_log_recovery', 'sync_relay_log')")
+               "'%2', 'offline_mode', 'sync_binlog', 'innodb_flush_log_at_trx_commit', 'relay_log_recovery', 'sync_relay_log', "
+               "'max_connections')")
         .arg(QLatin1StringView(kGroupName), QLatin1StringView(kSinglePrimary));
 }
 
@@ -89,6 +90,7 @@ QString variablesByName(const ResultSet &variables)
     add(kGroupName);
     add(kSinglePrimary);
     add("offline_mode");
+    add("max_connections");
     add("wsrep_gtid_mode");
     add("binlog_storage_engine");
     add("replicate_events_marked_for_skip");

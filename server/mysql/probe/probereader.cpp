@@ -95,6 +95,12 @@ void readStatus(const ResultSet &set, qint64 unixNow, Instance &to)
         to.replication.receivedHeartbeats = std::max(to.replication.receivedHeartbeats, beats->toLongLong());
 }
 
+bool isAtConnectionLimit(const ResultSet &status, const ResultSet &variables)
+{
+    const int limit = variables.named("max_connections").value_or("").toInt();
+    return limit > 0 && status.named("Threads_connected").value_or("").toInt() >= limit;
+}
+
 void readSemiSync(const ResultSet &set, Instance &to)
 {
     const auto value = [&](const char *SemiSyncWords::*name) { return semiSyncValue(set, name); };
@@ -192,6 +198,9 @@ Instance readAnswers(const ProbeScript &script, const QList<ResultSet> &sets, co
         case Section::Credentials: read.replicationCredentialsAvailable = set.number(u"credentials") > 0; break;
         }
     }
+    if (variables)
+        read.isAtConnectionLimit =
+            isAtConnectionLimit(sets.value(script.sections.indexOf(Section::GlobalStatus)), *variables);
     if (variables && !asked(Section::GroupMembers))
         readGroupWithoutMembers(*variables, read);
     // gtid_current_pos leaves out what a former master wrote under an earlier server_id.

@@ -33,7 +33,7 @@ constexpr auto kVital = "@@global.server_id AS server_id, @@global.read_only AS 
 
 constexpr auto kStatus =
     "SHOW GLOBAL STATUS WHERE Variable_name IN ('Uptime', 'Slave_received_heartbeats', 'Binlog_snapshot_file',"
-    " 'Binlog_snapshot_position', 'Rpl_status',"
+    " 'Binlog_snapshot_position', 'Rpl_status', 'Threads_connected',"
     " 'Rpl_semi_sync_master_wait_sessions', 'Rpl_semi_sync_master_yes_tx', 'Rpl_semi_sync_master_no_tx',"
     " 'Rpl_semi_sync_source_wait_sessions', 'Rpl_semi_sync_source_yes_tx', 'Rpl_semi_sync_source_no_tx',"
     " 'wsrep_cluster_state_uuid', 'wsrep_cluster_status', 'wsrep_local_state', 'wsrep_incoming_addresses',"

@@ -60,7 +60,7 @@ auto extrasOf(const Server &server)
         server.observation.origin, instance.group.offlineFrom, instance.group.isGalera, instance.group.hasOwnGtids,
         instance.offlineMode, instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync, past,
         instance.replication.stall, server.observation.address.isEmpty() ? LastSeen() : LastSeen::of(server),
-        stoppedChannelsOf(instance), instance.hasInnoDbBinlog);
+        stoppedChannelsOf(instance), instance.hasInnoDbBinlog, instance.isAtConnectionLimit);
 }
 
 /// Empty when all have their defaults.
@@ -69,7 +69,7 @@ QString extrasText(const Server &server)
     if (extrasOf(server) == extrasOf({}))
         return {};
     const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync, past, stall, lastSeen, channels,
-                innoDbBinlog] = extrasOf(server);
+                innoDbBinlog, atConnectionLimit] = extrasOf(server);
     QJsonObject json{{u"origin"_s, origin.clusterName}, {u"left"_s, toMicroseconds(origin.left)},
                      {u"offlineFrom"_s, offlineFrom},   {u"galera"_s, isGalera},
                      {u"ownGtids"_s, hasOwnGtids},      {u"offlineMode"_s, offlineMode},
@@ -82,6 +82,8 @@ QString extrasText(const Server &server)
         json.insert(u"lastSeen", lastSeen.toJson());
     if (innoDbBinlog)
         json.insert(u"innoDbBinlog", true);
+    if (atConnectionLimit)
+        json.insert(u"atConnectionLimit", true);
     if (!channels.isEmpty())
         json.insert(u"stoppedChannels", channels);
     return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
@@ -130,6 +132,7 @@ Status loadInstanceExtras(Database &database, QList<Server> &servers)
         server.instance.group.isGalera = json[u"galera"].toBool();
         server.instance.group.hasOwnGtids = json[u"ownGtids"].toBool();
         server.instance.hasInnoDbBinlog = json[u"innoDbBinlog"].toBool();
+        server.instance.isAtConnectionLimit = json[u"atConnectionLimit"].toBool();
         server.instance.offlineMode = json[u"offlineMode"].toBool();
         server.instance.semiSync.waitsAfterSync = json[u"afterSync"].toBool();
         server.instance.replication.stall = Stall(json[u"stall"].toInt());

@@ -61,6 +61,7 @@ void Trace::collect(const QQuickItem &item, Seen &seen) const
         seen.clusters << name.mid(8);
     else if (const auto *change = item.property("change").value<QObject *>(); name == u"planSheet" && change)
         seen.plan = {{QStringLiteral("state"), change->property("state").toInt()},
+                     {QStringLiteral("message"), change->property("message").toString()},
                      {QStringLiteral("undoable"), change->property("undoable").toBool()},
                      {QStringLiteral("nameToType"), change->property("nameToType").toString()}};
     else if (name == u"recoverySwitch")

@@ -406,6 +406,30 @@ private Q_SLOTS:
         QCOMPARE(site.verdict(), u"ok");
     }
 
+    void promotingAResetReplicaWarnsOfWhatItLacks()
+    {
+        Site site(DurabilityPolicy::Unmanaged, u"a b"_s);
+        site.servers.write(u"a"_s);
+        QCOMPARE(site.verdict(), u"ok");
+        site.servers.with(u"b"_s, [](MemoryServer &server) { server.link = {}; });
+        site.servers.write(u"a"_s);
+        QCOMPARE(site.verdict(), u"not-ready, reset-replica b");
+        site.servers.kill(u"a"_s);
+        QVERIFY(site.verdict().startsWith(u"failed"));
+        QVERIFY(site.service->changes.preview({u"set-writeable"_s, {u"b"_s, 3306}})
+                    ->warnings.contains(u"b:3306 lacks transactions of its former master a:3306, at least 1"));
+    }
+
+    void aServerWithoutFreeConnectionsIsAProblem()
+    {
+        Site site;
+        site.servers.with(u"a"_s, [](MemoryServer &server) { server.variables[u"max_connections"_s] = u"1"_s; });
+        VirtualTime::pass(2min);
+        QCOMPARE(site.verdict(), u"warning, connection-limit a");
+        site.servers.with(u"a"_s, [](MemoryServer &server) { server.variables[u"max_connections"_s] = u"2"_s; });
+        QCOMPARE(site.verdict(), u"ok");
+    }
+
     void theMasterComesBeforeAStoppedReplicaThatWouldLoseRows()
     {
         Site site(DurabilityPolicy::Unmanaged, u"a b"_s);
