@@ -57,8 +57,8 @@ StepOutcome TrafficHold::hold(const Step &step)
     m_proxies.removeIf([&failures](const HoldingProxy &proxy) { return failures.contains(proxy.name); });
     if (!m_proxies.isEmpty())
         return drain(step);
-    m_began.reset(); // no time limit applies
-    m_released.close();
+    // No time limit applies. The hold stays, because a slow proxy may still apply it.
+    m_began.reset();
     return {Done{}, u"no proxy holds traffic"_s};
 }
 

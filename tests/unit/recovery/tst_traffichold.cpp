@@ -105,6 +105,8 @@ private Q_SLOTS:
         QCOMPARE(proxy.notes.join(u'\n'),
                  u"haproxy does not hold traffic, so its clients may get errors: no response"_s);
         QVERIFY(!proxy.traffic->timeLeft());
+        QTest::qWait(500);
+        QVERIFY2(proxy.isHeld, "a proxy that is only late holds until the end");
         const StepOutcome released = proxy.traffic->release(proxy.master);
         QVERIFY(!released.status.ok() && released.text.endsWith(u"keeps trying to release it at haproxy: no response"));
     }
