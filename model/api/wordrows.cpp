@@ -59,7 +59,8 @@ std::vector<CommandSpec> wordRows() // NOLINT(readability-function-size): one ta
          "  `baton doctor remedies`, with the same flags, prints one my.cnf fragment, the SQL and the restarts in their order.\n"),
         word("proxy", Acts, {TakesFlags, "KIND CLUSTER"}, "print the configuration for haproxy or proxysql",
          "  Prints a cluster's sections for HAProxy or statements for ProxySQL, with Baton's keys. It changes nothing.\n"
-         "  baton proxy haproxy|proxysql CLUSTER [-config FILE]\n"),
+         "  baton proxy haproxy|proxysql CLUSTER [-config FILE]\n"
+         "  Without a cluster, `baton proxy haproxy` prints one file for all that use HAProxyRuntimeSockets.\n"),
         word("http", Acts, {TakesFlags, ""}, "run the service",
          "  Runs the service: discovery, analysis, recovery, the HTTP API. Flags come before the word:\n"
          "  baton -config /etc/baton.conf.json http\n", "serve"),

@@ -19,6 +19,7 @@ struct ProxyFacts {
     bool forgetsAddress = false;    ///< HAProxy has not loaded baton.lua
     bool hidesOldWorkers = false;   ///< Baton has a stats socket of HAProxy, not its master socket
     bool killsSessions = false;     ///< mysql-kill_backend_connection_when_disconnect is on
+    bool copiesServers = false;     ///< it takes mysql_servers from the other nodes of a ProxySQL Cluster
 };
 
 } // namespace baton

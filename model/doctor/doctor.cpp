@@ -114,6 +114,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"proxy-restart", To::Writers, Part::Variables, proxyRestart, u"HAProxy forgets the master when it is reloaded"},
     {u"proxy-socket", To::Writers, Part::Variables, proxySocket, u"Baton cannot end the sessions from before a reload of HAProxy"},
     {u"proxy-retries", To::Writers, Part::Variables, proxyRetries, u"ProxySQL can run a write twice"},
+    {u"proxy-cluster", To::AsyncWriters, Part::Variables, proxyCluster, u"a ProxySQL Cluster can bring a replaced master back"},
     {u"proxy-kills", To::AsyncWriters, Part::Variables, proxyKills, u"ProxySQL's KILL can release commits that no replica has"},
     {u"proxy-drain", To::AsyncWriters, Part::Variables, proxyDrain, u"sessions in a proxy will not drain in a switchover"},
     {u"held-traffic", To::AsyncWriters, Part::Variables, heldTraffic, u"a proxy does not hold traffic during a switchover"},

@@ -76,6 +76,20 @@ Verdict proxyKills(const Subject &s)
         QStringLiteral("Set mysql-kill_backend_connection_when_disconnect=false in ProxySQL.")};
 }
 
+Verdict proxyCluster(const Subject &s)
+{
+    const QString proxies = proxiesWith(s, &ProxyFacts::copiesServers);
+    if (proxies.isEmpty() || proxiesWith(s, &ProxyFacts::followsReadOnly).isEmpty())
+        return {};
+    return Advice{
+        QStringLiteral(
+            "%1 copies its servers from other ProxySQL nodes. One that has missed a failover can make the old master a writer on all of them.")
+            .arg(proxies),
+        QStringLiteral(
+            "Set admin-cluster_mysql_servers_diffs_before_sync=0 in each ProxySQL, and let Baton update them all."),
+        s.all.isManaged ? CheckSeverity::Info : CheckSeverity::Warning};
+}
+
 Verdict heldTraffic(const Subject &s)
 {
     const Cluster &cluster = s.all.cluster;

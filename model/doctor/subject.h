@@ -170,6 +170,7 @@ Verdict proxyRestart(const Subject &s);
 Verdict proxySocket(const Subject &s);
 Verdict proxyRetries(const Subject &s);
 Verdict proxyKills(const Subject &s);
+Verdict proxyCluster(const Subject &s);
 Verdict heldTraffic(const Subject &s);
 Verdict proxyDrain(const Subject &s);
 

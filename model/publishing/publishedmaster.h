@@ -27,7 +27,9 @@ struct PublishedMaster {
     QSet<InstanceKey> replicaNames{};                    ///< those of the servers that are read-only and replicate
     QSet<InstanceKey>
         replacedNames{}; ///< those of the masters that failovers have replaced, until they are such replicas
-    bool isMasterUnavailable = false; ///< it is read-only, or does not respond
+    bool isMasterUnavailable = false;  ///< it is read-only, or does not respond
+    QSet<InstanceKey> writableNames{}; ///< those of the writable servers other than the master
+    QString masterIdentity{};          ///< `@@hostname:@@port (server_id N)`; empty while that is unknown
     friend bool operator==(const PublishedMaster &, const PublishedMaster &) = default;
 };
 /// By name.

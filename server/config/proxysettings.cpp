@@ -126,6 +126,52 @@ void checkReaderTargets(Draft &draft, const ProxyKeys &writers, const QString &k
     }
 }
 
+/// HAProxy accepts two sections on one port, and spreads the connections over both.
+void checkHaProxyPorts(Draft &draft, const ProxyKeys &haProxy)
+{
+    QHash<std::pair<QString, int>, QString> users; // by socket and port
+    const auto check = [&](const QString &key, const QMap<QString, QString> &ports) {
+        for (const auto &[cluster, text] : ports.asKeyValueRange()) {
+            const int port = text.toUShort();
+            const QString user = u"%1 in %2"_s.arg(shownValue(cluster), key);
+            const QStringList sockets = haProxy.addressesOf(cluster);
+            QString other;
+            for (const QString &socket : sockets.isEmpty() ? QStringList(QString()) : sockets) {
+                const QString before = std::exchange(users[{haProxy.normalized(socket), port}], user);
+                other = before.isEmpty() || before == user ? other : before;
+            }
+            if (port < 2) // held traffic waits at port 1
+                draft.problem(key,
+                              u"expected a port from 2 to 65535 for %1, found \"%2\""_s.arg(shownValue(cluster),
+                                                                                            shownValue(text)));
+            else if (!other.isEmpty())
+                draft.problem(key,
+                              u"%1 has port %2, and so has %3; in one proxy, each needs its own"_s.arg(
+                                  shownValue(cluster), text, other));
+        }
+    };
+    check(u"HAProxyWriterPorts"_s, draft.settings.haProxyWriterPorts);
+    check(u"HAProxyReaderPorts"_s, draft.settings.haProxyReaderPorts);
+}
+
+void checkApplicationAddresses(Draft &draft)
+{
+    const QString key = u"ApplicationAddresses"_s;
+    QSet<QString> seen;
+    for (const ApplicationAddress &one : applicationAddresses(draft.settings)) {
+        if (!one.address.isValid() || one.user.contains(u':')) // not shown, because it may have a password
+            draft.problem(
+                key, u"expected host:port or user@host:port, separated by commas, for "_s + shownValue(one.cluster));
+        else if (one.user.isEmpty())
+            draft.problem(key, u"%1 needs ApplicationUser, too"_s.arg(shownValue(one.name)));
+        else if (seen.contains(one.name))
+            draft.problem(
+                key,
+                u"%1 is listed twice; if the proxy routes by user, write user@host:port"_s.arg(shownValue(one.name)));
+        seen << one.name;
+    }
+}
+
 /// The keys of ProxySQL's fork of orchestrator.
 void checkSingleProxySql(Draft &draft)
 {
@@ -160,6 +206,29 @@ ProxyTargets haProxyTargets(const Settings &settings)
     return haProxyKeys(settings).byProxy();
 }
 
+QStringList haProxySocketsOf(const Settings &settings, const QString &alias)
+{
+    const ProxyKeys keys = haProxyKeys(settings);
+    QStringList sockets;
+    for (const QString &address : keys.addressesOf(alias))
+        sockets << keys.normalized(address);
+    return sockets;
+}
+
+QList<ApplicationAddress> applicationAddresses(const Settings &settings)
+{
+    QList<ApplicationAddress> all;
+    for (const auto &[cluster, list] : settings.applicationAddresses.asKeyValueRange()) {
+        for (const QString &item : list.split(u',')) {
+            const QString name = item.trimmed();
+            all << ApplicationAddress{
+                cluster, name, name.contains(u'@') ? name.section(u'@', 0, -2) : settings.applicationUser,
+                InstanceKey::parse(name.section(u'@', -1), int(settings.defaultInstancePort)).valueOr({})};
+        }
+    }
+    return all;
+}
+
 QList<ProxyUse> proxyUses(const Settings &settings)
 {
     const QStringList forProxySql(settings.proxySqlHoldTraffic ? 0 : 1, u"ProxySQLHoldTraffic"_s);
@@ -187,6 +256,8 @@ void checkProxies(Draft &draft)
                        draft.settings.proxySqlReaderHostgroups, u"0|[1-9][0-9]{0,8}"_s, u"20"_s);
     checkReaderTargets(draft, haProxy, u"HAProxyReaderBackends"_s, draft.settings.haProxyReaderBackends, u"[\\w.:-]+"_s,
                        u"readers"_s);
+    checkHaProxyPorts(draft, haProxy);
+    checkApplicationAddresses(draft);
     checkSingleProxySql(draft);
 }
 

@@ -18,4 +18,16 @@ QList<ProxyUse> proxyUses(const Settings &settings);
 /// Checks that every cluster has a proxy, and a target there that no other cluster has.
 void checkProxies(Draft &draft);
 
+/// Those that have the cluster, or would get it.
+QStringList haProxySocketsOf(const Settings &settings, const QString &alias);
+
+/// An item of ApplicationAddresses.
+struct ApplicationAddress {
+    QString cluster;
+    QString name; ///< as it is configured
+    QString user;
+    InstanceKey address; ///< invalid if it is malformed
+};
+QList<ApplicationAddress> applicationAddresses(const Settings &settings);
+
 } // namespace baton

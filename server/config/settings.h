@@ -312,6 +312,11 @@ struct Settings {
     QString readerFallback = QStringLiteral("master");
     QMap<QString, QString> proxySqlReaderHostgroups;
     QMap<QString, QString> haProxyReaderBackends;
+    QMap<QString, QString> haProxyWriterPorts;
+    QMap<QString, QString> haProxyReaderPorts;
+    QMap<QString, QString> applicationAddresses;
+    QString applicationUser;
+    QString applicationPassword;
     QStringList restartServerProcesses;
     QStringList drillClusters;
     QStringList drillFailProcesses;

@@ -49,6 +49,7 @@ RaftLoop::RaftLoop(Parts parts)
     m_roster.named = m_parts.options.nodes;
     m_roster.named.removeAll(m_roster.advertise);
     m_roster.named.removeDuplicates();
+    m_network.serveRelay(m_parts.options.relay, [this] { return m_roster.toGreet() + m_roster.memberNames(); });
     m_turn.setSingleShot(true);
     m_turn.setTimerType(Qt::PreciseTimer);
     QObject::connect(&m_turn, &QTimer::timeout, [this] { turn(); });

@@ -4,6 +4,7 @@
 
 #include "server/core/tlsprobe.h"
 
+#include <QJsonDocument>
 #include <QLocalSocket>
 #include <QNetworkProxy>
 #include <QSslSocket>
@@ -57,11 +58,13 @@ void noticeSilence(QSslSocket &socket)
 }
 
 /// Calls `done` once: with the first line, or with why none came. The socket has no handlers of its own then.
-void awaitLine(QSslSocket *socket, const std::function<void(const Result<QByteArray> &)> &done)
+void awaitLine(QSslSocket *socket, const std::function<void(const Result<QByteArray> &)> &done,
+               std::chrono::seconds patience = kGreetingTime)
 {
     auto *limit = new QTimer(socket);
     const auto end = [socket, limit, done](const Result<QByteArray> &line) {
         limit->stop();
+        limit->deleteLater();
         socket->disconnect(limit);
         done(line);
     };
@@ -76,11 +79,11 @@ void awaitLine(QSslSocket *socket, const std::function<void(const Result<QByteAr
                   isClosed ? u"it closed the connection: is it a Baton, with the same UseSSL and SSLCAFile?"_s
                            : socket->errorString()});
     });
-    QObject::connect(limit, &QTimer::timeout, limit, [end] {
-        end(Error{ErrorCode::Timeout, u"no response within "_s + toHumanText(kGreetingTime)});
+    QObject::connect(limit, &QTimer::timeout, limit, [end, patience] {
+        end(Error{ErrorCode::Timeout, u"no response within "_s + toHumanText(patience)});
     });
     limit->setSingleShot(true);
-    limit->start(kGreetingTime);
+    limit->start(patience);
 }
 
 void pump(QIODevice *from, QIODevice *to)
@@ -271,7 +274,7 @@ void RaftNetwork::answer(QSslSocket *socket, const QByteArray &line)
 {
     const Result<Greeting> greeting = greetingFrom(line);
     if (!greeting.ok())
-        return dismiss(socket);
+        return passOn(socket, line);
     const QHostAddress bound(greeting->boundAddress);
     Caller caller{*greeting, std::nullopt, bound.isNull() ? socket->peerAddress() : bound};
     if (m_tls && m_tls->peerVerifyMode() == QSslSocket::VerifyPeer)
@@ -285,6 +288,34 @@ void RaftNetwork::answer(QSslSocket *socket, const QByteArray &line)
     }
     // The caller closes when it has read the answer.
     awaitLine(socket, [socket](const Result<QByteArray> &) { dismiss(socket); });
+}
+
+void RaftNetwork::serveRelay(Relay relay, std::function<QStringList()> members)
+{
+    m_relay = std::move(relay);
+    m_members = std::move(members);
+}
+
+void RaftNetwork::passOn(QSslSocket *socket, const QByteArray &line)
+{
+    const QJsonObject request = QJsonDocument::fromJson(line).object();
+    const auto isCaller = [socket](const QString &name) { return isFor(socket->peerCertificate(), name); };
+    if (!m_relay || !request.contains(u"relay")
+        || (m_tls && m_tls->peerVerifyMode() == QSslSocket::VerifyPeer && std::ranges::none_of(m_members(), isCaller)))
+        return dismiss(socket);
+    socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
+    // The socket has no handlers meanwhile, so nothing deletes it.
+    m_relaying.post([this, socket, request] {
+        m_resolved.post([this, socket, response = QJsonDocument(m_relay(request)).toJson(QJsonDocument::Compact)] {
+            if (socket->state() != QAbstractSocket::ConnectedState)
+                return dismiss(socket);
+            socket->write(response + '\n');
+            awaitLine(
+                socket,
+                [this, socket](const Result<QByteArray> &next) { next.ok() ? passOn(socket, *next) : dismiss(socket); },
+                10s);
+        });
+    });
 }
 
 } // namespace baton

@@ -45,6 +45,10 @@ public:
     /// Calls to the caller's name try its own address last, until the name leads to it or that address no longer does. The name of a
     /// Kubernetes service leads to a pod only when that is ready, and the next pod is deleted at that moment.
     void rememberAddress(const Caller &caller);
+    using Relay = std::function<QJsonObject(const QJsonObject &)>;
+    /// A connection may send lines of JSON with the member `relay` instead of a greeting. `relay` responds to each, on another thread.
+    /// Where certificates are checked, the caller needs one for the name of one of the `members`.
+    void serveRelay(Relay relay, std::function<QStringList()> members);
 
 private:
     struct Call;
@@ -56,13 +60,17 @@ private:
     void connectTo(const std::shared_ptr<Call> &call, QList<QHostAddress> addresses);
     void welcome(qintptr descriptor);
     void answer(QSslSocket *socket, const QByteArray &line);
+    void passOn(QSslSocket *socket, const QByteArray &line);
 
     std::optional<QSslConfiguration> m_tls;
     const Answering m_answering;
     const Accepted m_accepted;
+    Relay m_relay;
+    std::function<QStringList()> m_members;
     QHash<QString, DirectAddress> m_direct; ///< by name
     LoopQueue m_resolved{[](const std::function<void()> &work) { work(); }};
     WorkerPool m_lookups{8, "raft-names"};
+    WorkerPool m_relaying{8, "raft-relay"};
     std::unique_ptr<QTcpServer> m_server; ///< the parent of all sockets
 };
 

@@ -23,6 +23,7 @@ struct RaftOptions {
     /// Many, because the library may crash when a snapshot arrives while one is taken: a node that was away gets entries instead.
     int trailingEntries = 8192;
     Duration snapshotEvery = 30min;
+    std::function<QJsonObject(const QJsonObject &)> relay{}; ///< see RaftNetwork::serveRelay()
 };
 
 /// The group as one node sees it.

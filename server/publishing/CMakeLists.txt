@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 baton_add_library(baton_publishing
   SOURCES
+    applicationroute.cpp
+    connectionerrors.cpp
     consul.cpp
     destinations.cpp
     destinationsync.cpp
@@ -10,12 +12,16 @@ baton_add_library(baton_publishing
     haproxy.cpp
     haproxyagent.cpp
     haproxyreaders.cpp
+    haproxyrelay.cpp
     haproxysessions.cpp
     haproxysocket.cpp
+    haproxytraffic.cpp
     hostlookups.cpp
     jsonendpoint.cpp
     keyvaluestore.cpp
     proxysql.cpp
+    proxysqladmin.cpp
+    proxysqlhostgroups.cpp
     proxysqlservers.cpp
     servernameindex.cpp
     webhook.cpp

@@ -47,6 +47,9 @@ public:
     virtual Status deliver(const QString &prefix, const PublishedMaster &entry) = 0;
     /// Fails unless it leads to the entry's master, or does not serve the entry. Changes nothing.
     virtual Status checkRoute(const QString & /*prefix*/, const PublishedMaster & /*entry*/) { return Done{}; }
+    /// Fails if something that Baton does not set keeps new connections from the entry's servers, or sends them to others. To be called
+    /// after deliver() or checkRoute() has succeeded. Changes nothing, and no plan waits for it.
+    virtual Status checkTraffic(const PublishedMaster & /*entry*/) { return Done{}; }
     /// Further destinations that only this one knows of: Consul's data centres.
     virtual Result<QList<DestinationSpec>> branches();
     /// Of a proxy that holds traffic. Without details, it leaves out what is expensive to find out.

@@ -4,10 +4,12 @@
 
 #include "server/config/proxysettings.h"
 #include "server/config/webhooksettings.h"
+#include "server/publishing/applicationroute.h"
 #include "server/publishing/consul.h"
 #include "server/publishing/etcd.h"
 #include "server/publishing/haproxy.h"
 #include "server/publishing/haproxyreaders.h"
+#include "server/publishing/haproxyrelay.h"
 #include "server/publishing/jsonendpoint.h"
 #include "server/publishing/proxysql.h"
 #include "server/publishing/zookeeper.h"
@@ -90,13 +92,17 @@ QList<DestinationSpec> destinationsOf(const Settings &settings)
     QList<DestinationSpec> specs = storesOf(settings) + proxySqlsOf(settings);
     const ProxyTargets targets = haProxyTargets(settings);
     for (const auto &[socket, servers] : targets.asKeyValueRange()) {
-        specs << haProxyDestination({socket, servers, settings.haProxyHoldTraffic});
         QMap<QString, QString> backends = settings.haProxyReaderBackends;
         backends.removeIf([&writers = servers](const auto &one) { return !writers.contains(one.key()); });
-        if (!backends.isEmpty())
-            specs << haProxyReadersDestination(socket, backends,
-                                               std::chrono::seconds(settings.rollingRestartDrainSeconds));
+        for (const HaProxyAddress &proxy : haProxiesAt(socket, settings)) {
+            specs << haProxyDestination({proxy, servers, settings.haProxyHoldTraffic});
+            if (!backends.isEmpty())
+                specs << haProxyReadersDestination(proxy, backends,
+                                                   std::chrono::seconds(settings.rollingRestartDrainSeconds));
+        }
     }
+    for (const ApplicationAddress &address : applicationAddresses(settings))
+        specs << applicationRoute(address, settings);
     return specs;
 }
 
@@ -127,8 +133,7 @@ std::optional<ProxyFacts> factsOf(const DestinationSpec &spec, const PublishedMa
 QList<ProxyFacts> mistypedProxies(const QString &alias, const Settings &settings, const FleetSnapshot &fleet)
 {
     QList<ProxyFacts> found;
-    if (!fleet.findCluster(alias) || settings.haProxyWriterServers.contains(alias)
-        || settings.proxySqlWriterHostgroups.contains(alias))
+    if (!fleet.findCluster(alias))
         return found;
     const auto check = [&](const QString &proxy, const QString &key, QMap<QString, QString> unknown) {
         for (auto cluster = fleet.clusters.cbegin(); cluster != fleet.clusters.cend() && !unknown.isEmpty();
@@ -140,6 +145,10 @@ QList<ProxyFacts> mistypedProxies(const QString &alias, const Settings &settings
             found << ProxyFacts{proxy,
                                 u"%1 lacks %2, and names the unknown cluster %3"_s.arg(key, alias, unknown.firstKey())};
     };
+    if (!settings.applicationAddresses.contains(alias))
+        check(u"their addresses"_s, u"ApplicationAddresses"_s, settings.applicationAddresses);
+    if (settings.haProxyWriterServers.contains(alias) || settings.proxySqlWriterHostgroups.contains(alias))
+        return found;
     check(u"HAProxy"_s, u"HAProxyWriterServers"_s, settings.haProxyWriterServers);
     check(u"ProxySQL"_s, u"ProxySQLWriterHostgroups"_s, settings.proxySqlWriterHostgroups);
     return found;

@@ -131,6 +131,12 @@ Status DestinationSync::deliverDue(Destination &destination, const std::shared_p
     std::sort(due.begin(), due.end(), [&](const auto &a, const auto &b) {
         return std::pair(!wasTried(*wanted, a), a.generation) > std::pair(!wasTried(*wanted, b), b.generation);
     });
+    const auto noteAttempt = [&](const PublishedMaster &entry, const QString &trouble) {
+        m_attempts.insert(
+            entry.name,
+            {wanted->prefix, entry, Steady::now() + (trouble.isEmpty() ? m_spec.recheck : m_retry), trouble});
+    };
+    QList<PublishedMaster> delivered;
     for (const PublishedMaster &entry : std::as_const(due)) {
         if (m_wanted.get() != wanted || !m_leads())
             break;
@@ -144,9 +150,17 @@ Status DestinationSync::deliverDue(Destination &destination, const std::shared_p
             m_attempts.clear(); // it may come back empty
             return done;
         }
-        const QString trouble = done.ok() ? QString() : done.error().message;
-        m_attempts.insert(entry.name,
-                          {wanted->prefix, entry, Steady::now() + (done.ok() ? m_spec.recheck : m_retry), trouble});
+        noteAttempt(entry, done.ok() ? m_attempts.value(entry.name).trouble : done.error().message);
+        if (done.ok())
+            delivered << entry;
+    }
+    // Last, so that a change waits for one check at most.
+    for (const PublishedMaster &entry : std::as_const(delivered)) {
+        if (m_wanted.get() != wanted || m_wake.closed())
+            break;
+        const Status checked =
+            entry.isHeld || entry.isWithdrawn || entry.onlyRestores ? Done{} : destination.checkTraffic(entry);
+        noteAttempt(entry, checked.ok() ? QString() : checked.error().message);
     }
     return Done{};
 }

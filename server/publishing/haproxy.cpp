@@ -4,7 +4,7 @@
 
 #include "server/core/log.h"
 #include "server/publishing/haproxysessions.h"
-#include "server/publishing/haproxysocket.h"
+#include "server/publishing/haproxytraffic.h"
 
 #include <QDeadlineTimer>
 #include <QHostInfo>
@@ -34,6 +34,7 @@ public:
             return address.port == entry.master.port && addresses.contains(QHostAddress(address.host));
         };
         BATON_TRY(workers, m_socket.workers());
+        m_worker = workers.current;
         BATON_TRY(found, serverIn(workers.current, server));
         const InstanceKey &before = found.address;
         const bool isHeld = m_options.holdsTraffic && before.port == kHoldingPort;
@@ -51,7 +52,7 @@ public:
                 && !std::exchange(m_hasWarned, true))
                 logWarning(
                     u"HAProxy at %1 had lost the address of %2. If it was reloaded, a failover cannot end the sessions of its "
-                    "old process; give Baton its master socket instead."_s.arg(m_options.socket, server));
+                    "old process; give Baton its master socket instead."_s.arg(m_options.address.toString(), server));
         }
         m_delivered.insert(entry.name, entry);
         BATON_CHECK(endOldSessions(workers.old, server, isMaster));
@@ -68,6 +69,7 @@ public:
             return Done{};
         BATON_TRY(addresses, addressesOf(entry));
         BATON_TRY(workers, m_socket.workers());
+        m_worker = workers.current;
         BATON_TRY(found, serverIn(workers.current, server));
         BATON_TRY(level, ask(workers.current + u"show cli level"_s));
         if (level == u"user" || level == u"operator")
@@ -77,6 +79,12 @@ public:
         if (found.address.port != entry.master.port || !addresses.contains(QHostAddress(found.address.host)))
             return leadsElsewhere(found.address.toString(), entry);
         return checkEnabled(found, server);
+    }
+
+    Status checkTraffic(const PublishedMaster &entry) override
+    {
+        const QString server = m_options.writerServers.value(entry.name);
+        return server.isEmpty() ? Done{} : m_traffic.checkWriter(m_worker, server, entry);
     }
 
     Result<QList<ProxySession>> sessions(const PublishedMaster &entry, bool /*withDetails*/) override
@@ -233,7 +241,9 @@ private:
     }
 
     const HaProxyOptions m_options;
-    const HaProxySocket m_socket{m_options.socket};
+    const HaProxySocket m_socket{m_options.address};
+    HaProxyTraffic m_traffic{m_socket};
+    QString m_worker;                 ///< the current one, at the last look
     QHash<QString, Lookup> m_lookups; ///< by host
     PublishedMasters m_delivered;
     bool m_hasWarned = false;
@@ -243,7 +253,7 @@ private:
 
 DestinationSpec haProxyDestination(const HaProxyOptions &options)
 {
-    DestinationSpec spec{u"HAProxy at "_s + options.socket, 1s,
+    DestinationSpec spec{u"HAProxy at "_s + options.address.toString(), 1s,
                          [options] { return std::make_unique<HaProxy>(options); }};
     spec.readerNames = QStringList();
     spec.serves = [servers = options.writerServers](const QString &name) { return servers.contains(name); };

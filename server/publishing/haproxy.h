@@ -3,11 +3,12 @@
 #pragma once
 
 #include "server/publishing/destination.h"
+#include "server/publishing/haproxysocket.h"
 
 namespace baton {
 
 struct HaProxyOptions {
-    QString socket;                       ///< its master socket or a stats socket: a path, or `host:port`
+    HaProxyAddress address;
     QMap<QString, QString> writerServers; ///< `backend/server` by the name of the cluster; others are left alone
     bool holdsTraffic = false;
 };

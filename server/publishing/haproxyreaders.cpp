@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/publishing/haproxyreaders.h"
 
-#include "server/publishing/haproxysocket.h"
+#include "server/publishing/haproxytraffic.h"
 #include "server/publishing/hostlookups.h"
 
 #include <QDeadlineTimer>
@@ -16,7 +16,7 @@ namespace {
 class HaProxyReaders final : public Destination
 {
 public:
-    HaProxyReaders(const QString &socket, QMap<QString, QString> backends, Duration drainTime)
+    HaProxyReaders(const HaProxyAddress &socket, QMap<QString, QString> backends, Duration drainTime)
         : m_socket(socket)
         , m_backends(std::move(backends))
         , m_drainTime(drainTime)
@@ -71,6 +71,26 @@ public:
         BATON_TRY(enabled, enabledServers(workers->current, backend));
         if (std::ranges::all_of(enabled, &HaProxyServer::isDrained))
             return Error{ErrorCode::NotFound, u"no server of backend %1 gets reads"_s.arg(backend)};
+        return Done{};
+    }
+
+    Status checkTraffic(const PublishedMaster &entry) override
+    {
+        const QString backend = m_backends.value(entry.name);
+        if (backend.isEmpty())
+            return Done{};
+        const Result<HaProxySocket::Workers> workers = m_socket.workers();
+        if (!workers) // the writer's destination reports that
+            return Done{};
+        BATON_CHECK(m_traffic.checkSection(workers->current, backend));
+        BATON_TRY(listed, m_socket.servers(workers->current, backend));
+        for (const InstanceKey &reader : entry.readers) {
+            BATON_TRY(addresses, addressesOf({reader}));
+            if (std::ranges::none_of(listed, [&](const HaProxyServer &one) { return addresses.contains(one.address); }))
+                return Error{ErrorCode::NotFound,
+                             u"backend %1 lacks the reader %2; add it there, and reload HAProxy"_s.arg(
+                                 backend, reader.toString())};
+        }
         return Done{};
     }
 
@@ -146,6 +166,7 @@ private:
     }
 
     const HaProxySocket m_socket;
+    HaProxyTraffic m_traffic{m_socket};
     const QMap<QString, QString> m_backends;
     const Duration m_drainTime;
     HostLookups m_lookups;
@@ -156,10 +177,10 @@ private:
 
 } // namespace
 
-DestinationSpec haProxyReadersDestination(const QString &socket, const QMap<QString, QString> &backends,
+DestinationSpec haProxyReadersDestination(const HaProxyAddress &socket, const QMap<QString, QString> &backends,
                                           Duration drainTime)
 {
-    DestinationSpec spec{u"HAProxy (readers) at "_s + socket, 1s,
+    DestinationSpec spec{u"HAProxy (readers) at "_s + socket.toString(), 1s,
                          [=] { return std::make_unique<HaProxyReaders>(socket, backends, drainTime); }};
     spec.usesNames = true;
     spec.readerNames = backends.keys();

@@ -3,12 +3,13 @@
 #pragma once
 
 #include "server/publishing/destination.h"
+#include "server/publishing/haproxysocket.h"
 
 namespace baton {
 
 /// Backends of one HAProxy that list all servers of a cluster, of which Baton drains those that are no readers. `backends`: by the name of
 /// the cluster.
-DestinationSpec haProxyReadersDestination(const QString &socket, const QMap<QString, QString> &backends,
+DestinationSpec haProxyReadersDestination(const HaProxyAddress &socket, const QMap<QString, QString> &backends,
                                           Duration drainTime);
 
 } // namespace baton

@@ -53,6 +53,8 @@ Result<QString> HaProxySocket::ask(const QString &line) const
     };
     static std::mutex mutex;
     static QHash<QString, Hanging> hanging;
+    if (m_relay)
+        return m_relay(line);
     if (!line.startsWith(u"@!"))
         return askAt(m_address, line);
     const QString pid = line.section(u' ', 0, 0).mid(2), key = m_address + u' ' + pid;

@@ -5,6 +5,7 @@
 #include "model/topology/instancekey.h"
 
 #include <QStringList>
+#include <functional>
 
 namespace baton {
 
@@ -19,12 +20,24 @@ struct HaProxyServer {
     bool isInMaintenance() const { return (adminState & 0x23) != 0; }
 };
 
-/// HAProxy's runtime API. Every function blocks, on a connection of its own.
+struct HaProxyAddress {
+    using Ask = std::function<Result<QString>(const QString &line)>;
+    QString socket;                   ///< its master socket or a stats socket: a path, or `host:port`
+    QString node{};                   ///< the raft node on whose host that path is; empty for this one
+    std::function<Ask()> openRelay{}; ///< through that node
+
+    QString toString() const { return node.isEmpty() ? socket : socket + QStringLiteral(" on ") + node; }
+};
+
+/// HAProxy's runtime API. Every function blocks. For one thread.
 class HaProxySocket
 {
 public:
-    /// Its master socket or a stats socket: a path, or `host:port`.
-    explicit HaProxySocket(QString address) : m_address(std::move(address)) {}
+    explicit HaProxySocket(const HaProxyAddress &address)
+        : m_address(address.socket)
+        , m_relay(address.openRelay ? address.openRelay() : nullptr)
+    {
+    }
 
     /// The prefixes by which the master socket passes a command on. A stats socket has none.
     struct Workers {
@@ -44,6 +57,7 @@ public:
 
 private:
     QString m_address;
+    HaProxyAddress::Ask m_relay;
 };
 
 } // namespace baton

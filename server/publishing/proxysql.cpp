@@ -3,56 +3,16 @@
 #include "server/publishing/proxysql.h"
 
 #include "server/core/log.h"
-#include "server/core/serverconnection.h"
+#include "server/publishing/connectionerrors.h"
+#include "server/publishing/proxysqlhostgroups.h"
 
 #include <QDeadlineTimer>
-#include <mutex>
 
 namespace baton {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-Status logInToAdmin(ServerConnection &connection, const ProxySqlOptions &options)
-{
-    constexpr int kAccessDenied = 1045, kTlsError = 2026;
-    ServerLogin login;
-    login.host = options.admin.host;
-    login.port = options.admin.port;
-    login.user = options.user;
-    login.password = options.password;
-    login.tls = options.tls ? &*options.tls : nullptr;
-    login.connectTimeoutSeconds = login.timeoutSeconds = int(kDestinationTimeout.count());
-    auto fault = connection.open(login);
-    if (!fault)
-        return Done{};
-    if (fault->number == kAccessDenied)
-        fault->said += u"; check ProxySQLAdminUser and its password"_s;
-    if (fault->number == kTlsError)
-        fault->said += u"; check ProxySQLAdminUseTLS, ProxySQLAdminSSLCAFile and ProxySQLAdminSSLSkipVerify"_s;
-    return Error{ErrorCode::Unreachable, fault->said};
-}
-
-Result<proxysql::Table> askAdmin(ServerConnection &connection, const ProxySqlOptions &options, const QString &statement)
-{
-    constexpr int kFirstClientError = 2000, kLastClientError = 2999;
-    if (!connection.isOpen())
-        BATON_CHECK(logInToAdmin(connection, options));
-    proxysql::Table table;
-    const auto fault = connection.ask(statement, [&table](ServerRows &rows) {
-        while (rows.next()) {
-            proxysql::Row &row = table.emplaceBack();
-            for (int column = 0; column < rows.width(); ++column)
-                row.insert(QString::fromUtf8(rows.name(column)), QString::fromUtf8(rows.cell(column)));
-        }
-    });
-    if (!fault)
-        return table;
-    connection.close();
-    const bool isLost = fault->number >= kFirstClientError && fault->number <= kLastClientError;
-    return Error{isLost ? ErrorCode::Unreachable : ErrorCode::Refused, u"%1: %2"_s.arg(statement, fault->said)};
-}
 
 class ProxySql final : public Destination
 {
@@ -105,6 +65,28 @@ public:
         return leadsElsewhere(readersText(writers), entry);
     }
 
+    Status checkTraffic(const PublishedMaster &entry) override
+    {
+        if ((m_options.writerHostgroup == 0 && !m_options.writerHostgroups.contains(entry.name)) || !serves(entry))
+            return Done{};
+        const IsServer isMaster = masterOf(entry);
+        BATON_CHECK(proxysql::checkHasNoForeignServer(m_runtime, hostgroupOf(entry), ownRowsOf(entry)));
+        if (!entry.isMasterUnavailable)
+            BATON_CHECK(proxysql::checkWriterIsOnline(m_runtime, hostgroupOf(entry), [&](const proxysql::Row &row) {
+                return isMaster(proxysql::serverOf(row));
+            }));
+        if (!m_pools)
+            m_pools = m_ask(u"SELECT * FROM stats_mysql_connection_pool"_s).valueOr({});
+        for (const proxysql::Row &pool : std::as_const(*m_pools)) {
+            if (pool[u"hostgroup"_s].toInt() == hostgroupOf(entry)
+                && isMaster({pool[u"srv_host"_s], pool[u"srv_port"_s].toInt()}))
+                BATON_CHECK(m_errors.check(entry, pool[u"ConnERR"_s].toLongLong(),
+                                           pool[u"ConnOK"_s].toLongLong() + pool[u"Bytes_data_recv"_s].toLongLong()));
+        }
+        BATON_CHECK(checkReadersAreNotForeign(entry));
+        return proxysql::checkHasNoForeignServer(m_runtime, readersOf(entry), ownRowsOf(entry));
+    }
+
     Result<QList<ProxySession>> sessions(const PublishedMaster &entry, bool withDetails) override
     {
         const int hostgroup = hostgroupOf(entry);
@@ -130,6 +112,8 @@ public:
         facts.keepsAfterInsert = m_variables.value(u"mysql-auto_increment_delay_multiplex"_s);
         facts.repeatsStatements = m_variables.value(u"mysql-query_retries_on_failure"_s);
         facts.killsSessions = m_variables.value(u"mysql-kill_backend_connection_when_disconnect"_s);
+        facts.copiesServers = m_variables.value(u"admin-cluster_mysql_servers_diffs_before_sync"_s)
+            && !m_ask(u"SELECT hostname FROM runtime_proxysql_servers"_s).valueOr({}).isEmpty();
         return std::optional(facts);
     }
 
@@ -140,11 +124,13 @@ private:
 
     Status readVariables()
     {
-        BATON_TRY(rows,
-                  m_ask(u"SELECT variable_name, variable_value FROM runtime_global_variables WHERE variable_name IN "
-                        "('mysql-auto_increment_delay_multiplex', 'mysql-multiplexing', "
-                        "'mysql-query_retries_on_failure', 'mysql-monitor_writer_is_also_reader', "
-                        "'mysql-kill_backend_connection_when_disconnect')"_s));
+        BATON_TRY(
+            rows,
+            m_ask(
+                u"SELECT variable_name, variable_value FROM runtime_global_variables WHERE variable_name IN "
+                "('mysql-auto_increment_delay_multiplex', 'mysql-multiplexing', "
+                "'mysql-query_retries_on_failure', 'mysql-monitor_writer_is_also_reader', "
+                "'mysql-kill_backend_connection_when_disconnect', 'admin-cluster_mysql_servers_diffs_before_sync')"_s));
         for (const proxysql::Row &row : std::as_const(rows))
             m_variables.insert(row[u"variable_name"_s],
                                row[u"variable_value"_s] != u"0" && row[u"variable_value"_s] != u"false");
@@ -162,29 +148,70 @@ private:
         return servers;
     }
 
-    /// Whether the writer hostgroup has several servers while another one has only a master, or is the only one with replicas.
     bool looksLikeReaders(const PublishedMaster &entry)
     {
-        const QList<InstanceKey> online = onlineIn(hostgroupOf(entry));
-        if (online.size() < 2)
+        if (proxysql::rowsIn(m_loaded, hostgroupOf(entry)).size() < 2) // spares the lookups for all rows
             return false;
-        const auto isReplica = [&](const InstanceKey &server) { return isAmong(server, entry.replicaNames); };
-        bool hasReplicasElsewhere = false;
-        for (const proxysql::Row &row : std::as_const(m_loaded)) {
-            const InstanceKey server = proxysql::serverOf(row);
-            if (proxysql::hostgroupOf(row) == hostgroupOf(entry) || !isAmong(server, entry.memberNames))
-                continue;
-            if (!isReplica(server) && onlineIn(proxysql::hostgroupOf(row)) == QList{server})
-                return true;
-            hasReplicasElsewhere = hasReplicasElsewhere || isReplica(server);
-        }
-        return !hasReplicasElsewhere && std::ranges::count_if(online, isReplica) > 1;
+        Table own = m_loaded;
+        own.removeIf(std::not_fn(ownRowsOf(entry)));
+        return proxysql::looksLikeReaders(own, hostgroupOf(entry), readersOf(entry), [&](const proxysql::Row &row) {
+            return isAmong(proxysql::serverOf(row), entry.replicaNames);
+        });
     }
 
-    /// Baton deletes all other rows of a writer hostgroup, so it must not take a reader hostgroup for one.
+    /// Whether the server is in the entry's cluster, or is known to have been.
+    bool isOwn(const InstanceKey &server, const PublishedMaster &entry)
+    {
+        QSet<InstanceKey> &known = m_members[entry.name];
+        if (known.contains(server))
+            return true;
+        const QSet<InstanceKey> names = entry.memberNames + entry.replacedNames;
+        bool isMember = isAmong(server, names) || entry.readers.contains(server) || masterOf(entry)(server);
+        QSet<InstanceKey> addresses;               // an entry lacks those that the backend has not stored yet
+        for (const Duration patience : {0s, 1s}) { // all lookups start before one is waited for
+            for (const InstanceKey &name : isMember ? QSet<InstanceKey>() : names) {
+                for (const QString &address : m_lookups.addressesOf(name.host, patience).value_or(QStringList()))
+                    addresses.insert({address, name.port});
+            }
+            isMember = isMember || isAmong(server, addresses);
+        }
+        if (isMember)
+            known << server;
+        return isMember;
+    }
+
+    /// `entry` outlives the function.
+    proxysql::IsRow ownRowsOf(const PublishedMaster &entry)
+    {
+        return [this, &entry](const proxysql::Row &row) {
+            return isOwn(proxysql::serverOf(row), entry)
+                || (proxysql::hostgroupOf(row) == hostgroupOf(entry) && proxysql::hasWithdrawalNote(row));
+        };
+    }
+
+    /// The rows that changes may touch, and the foreign rows in the entry's hostgroups.
+    std::pair<Table, Table> splitForeign(const Table &table, const PublishedMaster &entry)
+    {
+        const proxysql::IsRow isOwnRow = ownRowsOf(entry);
+        const QList<int> hostgroups{hostgroupOf(entry), readersOf(entry)};
+        std::pair<Table, Table> parts;
+        for (const proxysql::Row &row : table)
+            (hostgroups.contains(proxysql::hostgroupOf(row)) && !isOwnRow(row) ? parts.second : parts.first) << row;
+        return parts;
+    }
+
+    int readersOf(const PublishedMaster &entry) const { return m_options.readerHostgroups.value(entry.name, -1); }
+
+    Status checkReadersAreNotForeign(const PublishedMaster &entry)
+    {
+        return proxysql::checkIsNotForeign(m_loaded + m_memory, readersOf(entry), ownRowsOf(entry),
+                                           u"ProxySQLReaderHostgroups"_s);
+    }
+
+    /// Baton deletes the cluster's other rows in a writer hostgroup, so it must not take a reader hostgroup for one.
     Status checkHostgroups(const PublishedMaster &entry)
     {
-        const int writers = hostgroupOf(entry), readers = m_options.readerHostgroups.value(entry.name, -1);
+        const int writers = hostgroupOf(entry), readers = readersOf(entry);
         const QString key =
             m_options.writerHostgroup == 0 ? u"ProxySQLWriterHostgroups"_s : u"ProxySQLWriterHostgroup"_s;
         const QString mistaken =
@@ -196,6 +223,7 @@ private:
                 return Error{ErrorCode::Conflict,
                              mistaken.arg(readers).arg(u"writers"_s, u"ProxySQLReaderHostgroups"_s)};
         }
+        BATON_CHECK(proxysql::checkIsNotForeign(m_loaded + m_memory, writers, ownRowsOf(entry), key));
         if (monitoredReaders(entry) || m_savedGenerations.contains(entry.name) || !looksLikeReaders(entry))
             return Done{};
         return Error{
@@ -240,7 +268,7 @@ private:
     Table readersToEnd(const PublishedMaster &entry)
     {
         Table ending;
-        const int hostgroup = m_options.readerHostgroups.value(entry.name, -1);
+        const int hostgroup = readersOf(entry);
         auto &since = m_drained[entry.name];
         const auto before = std::exchange(since, {});
         for (const proxysql::Row &row : entry.readers.isEmpty() ? Table() : m_loaded) {
@@ -297,7 +325,9 @@ private:
                   m_ask(u"SELECT writer_hostgroup, reader_hostgroup FROM mysql_replication_hostgroups UNION "
                         "SELECT writer_hostgroup, reader_hostgroup FROM runtime_mysql_replication_hostgroups"_s));
         m_loaded = proxysql::asLoaded(runtime, memory);
+        m_runtime = runtime;
         m_memory = memory;
+        m_pools.reset();
         m_monitored = monitored;
         m_readingHolds = QDeadlineTimer(500ms);
         for (const proxysql::Row &row : m_loaded + m_memory) // so that a failover finds them resolved
@@ -349,7 +379,14 @@ private:
         return Done{};
     }
 
-    Table changed(Table table, const PublishedMaster &entry)
+    Table changed(const Table &table, const PublishedMaster &entry)
+    {
+        const auto [own, foreign] = splitForeign(table, entry);
+        const Table wanted = withEntry(own, entry);
+        return wanted == own ? table : wanted + foreign;
+    }
+
+    Table withEntry(Table table, const PublishedMaster &entry)
     {
         const IsServer isMaster = masterOf(entry);
         table = proxysql::withRejoined(table, hostgroupOf(entry), [&](const InstanceKey &server) {
@@ -379,13 +416,20 @@ private:
                 proxysql::leaveReaders(table, {entry.master, masterOf(entry), hostgroupOf(entry), *monitored});
             return table;
         }
+        if (!checkReadersAreNotForeign(entry))
+            return table;
         QList<proxysql::Reader> readers;
         for (const InstanceKey &key : entry.readers) {
+            if (monitoredReaders(entry) == readersOf(entry)
+                && entry.writableNames.contains({key.host.toLower(), key.port}))
+                continue; // the monitor would make a writer of it
             const auto isReader = [this, key, names = entry.readerNames.value(key)](const InstanceKey &server) {
                 return server == key || isAmong(server, names);
             };
             readers << proxysql::Reader{key, isReader};
         }
+        if (readers.isEmpty())
+            readers << proxysql::Reader{entry.master, masterOf(entry)};
         Table result = proxysql::withOnlyReaders(table, m_options.readerHostgroups.value(entry.name), readers);
         for (const proxysql::Row &row : std::as_const(m_ending))
             result = proxysql::withoutSessions(result, row);
@@ -413,7 +457,8 @@ private:
         if (monitored && !holds(entry))
             table = proxysql::besideMonitor(
                 table, writer, *monitored, entry.isWithdrawn,
-                [&](const InstanceKey &server) { return isAmong(server, entry.replicaNames); }, m_memory);
+                [&](const InstanceKey &server) { return isAmong(server, entry.replicaNames); },
+                splitForeign(m_memory, entry).first);
         if (entry.isWithdrawn)
             return proxysql::withdrawn(table, writer, m_options.withdrawal);
         if (holds(entry))
@@ -497,8 +542,11 @@ private:
     const ProxySqlAdmin m_ask;
     HostLookups m_lookups;
     PublishedMasters m_entries; ///< as last delivered
-    Table m_loaded, m_memory, m_monitored;
-    Table m_ending; ///< see readersToEnd()
+    Table m_runtime, m_loaded, m_memory, m_monitored;
+    std::optional<Table> m_pools; ///< stats_mysql_connection_pool, once for each reading
+    ConnectionErrors m_errors;
+    QHash<QString, QSet<InstanceKey>> m_members; ///< by entry: see isOwn()
+    Table m_ending;                              ///< see readersToEnd()
     QHash<QString, QHash<InstanceKey, Steady::time_point>>
         m_drained; ///< by entry: since when its former readers are offline
     QDeadlineTimer m_readingHolds;
@@ -516,39 +564,6 @@ std::unique_ptr<Destination> openProxySql(const ProxySqlOptions &options, ProxyS
                                           HostLookups::Resolve resolve)
 {
     return std::make_unique<ProxySql>(options, std::move(admin), std::move(resolve));
-}
-
-DestinationSpec proxySqlDestination(ProxySqlOptions options)
-{
-    // With ProxySQLWriterHostgroup, only ProxySQL's tables tell which cluster it serves.
-    struct Served {
-        std::mutex mutex;
-        QHash<QString, bool> byName;
-    };
-    const auto served = std::make_shared<Served>();
-    options.noteServed = [served](const QString &name, bool isServed) {
-        const std::lock_guard lock(served->mutex);
-        served->byName.insert(name, isServed);
-    };
-    const auto open = [options] {
-        return openProxySql(options,
-                            [options, connection = std::make_shared<ServerConnection>()](const QString &statement) {
-                                return askAdmin(*connection, options, statement);
-                            });
-    };
-    DestinationSpec spec{u"ProxySQL at "_s + options.admin.toString(), 4s, open, true};
-    spec.readerNames = options.readerHostgroups.keys();
-    spec.serves = [served, options](const QString &name) {
-        const std::lock_guard lock(served->mutex);
-        return options.writerHostgroup == 0 ? options.writerHostgroups.contains(name)
-                                            : served->byName.value(name, true);
-    };
-    if (options.holdsTraffic)
-        spec.holds = [served, hostgroups = options.writerHostgroups](const QString &name) {
-            const std::lock_guard lock(served->mutex);
-            return hostgroups.contains(name) || served->byName.value(name);
-        };
-    return spec;
 }
 
 } // namespace baton

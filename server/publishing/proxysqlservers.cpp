@@ -102,6 +102,11 @@ bool getsTraffic(const Row &row)
     return !row.value(kStatus).startsWith(u"OFFLINE", Qt::CaseInsensitive) && row.value(kWeight) != u"0";
 }
 
+bool hasWithdrawalNote(const Row &row)
+{
+    return withdrawalNote(row).hasMatch();
+}
+
 void leaveReaders(Table &table, const Writer &writer)
 {
     Table rest = table;

@@ -19,6 +19,8 @@ int hostgroupOf(const Row &row);
 InstanceKey serverOf(const Row &row);
 /// Whether it is neither offline nor without weight.
 bool getsTraffic(const Row &row);
+/// Whether Baton has taken it out of service, as its comment says.
+bool hasWithdrawalNote(const Row &row);
 /// The rows of a hostgroup that get traffic or that Baton has withdrawn; all of its rows if there is no such row.
 Table activeRows(const Table &table, int hostgroup);
 

@@ -52,6 +52,12 @@ void ServerNameIndex::addTo(PublishedMaster &entry, const FleetSnapshot &fleet) 
     for (const ServerPtr &server : std::as_const(members)) {
         const Instance &instance = server->instance;
         entry.memberNames += namesOf(server->key());
+        if (server->key() != entry.master && server->everSeen && !instance.readOnly)
+            entry.writableNames += namesOf(server->key());
+        if (server->key() == entry.master && !instance.reportedHost.isEmpty())
+            entry.masterIdentity = QStringLiteral("%1:%2 (server_id %3)")
+                                       .arg(instance.reportedHost, QString::number(instance.listenPort),
+                                            QString::number(instance.serverId));
         if (server->key() == entry.master)
             entry.isMasterUnavailable = instance.readOnly || !server->observation.valid();
         else if (server->observation.valid() && instance.readOnly && instance.isReplicating())

@@ -330,10 +330,12 @@ Result<QList<KeyValue>> Marking::submitMasters(const QString &by, const QList<Cl
             continue;
         const QList<KeyValue> own = KeyValueTable::rowsOf(policy.keyValuePrefix, *entry);
         // A successor may have been published a moment ago, and proxies keep no generation that would protect it.
-        if (const ServerPtr master = cluster->find(entry->master); master && master->observation.valid())
+        if (const ServerPtr master = cluster->find(entry->master); master && master->observation.valid()) {
             entries << withNames(*entry, cluster);
-        else
+            entries.last().memberNames << recorded.value(entry->name, *entry).master; // proxies may still have it
+        } else {
             withheld << entry->name;
+        }
         names << cluster->name;
         rows << own;
         shown << own.first(own.size() - 1);

@@ -8,10 +8,10 @@
 #include "server/core/clock.h"
 #include "server/core/listenaddress.h"
 #include "server/discovery/names/oneserver.h"
+#include "server/publishing/haproxyrelay.h"
 #include "server/store/tables/instancecolumns.h"
 
 #include <QHostInfo>
-#include <QSslKey>
 #include <QSysInfo>
 #include <QUrl>
 
@@ -219,29 +219,11 @@ GraphiteOptions graphiteOptions(const Settings &settings, QString thisHost)
     return options;
 }
 
-/// The listener's certificate for both ends of a connection between nodes. Without SSLCAFile the system's authorities are believed.
-static Result<QSslConfiguration> raftTls(const Settings &settings)
-{
-    const TlsFiles files{settings.sslCertFile, settings.sslPrivateKeyFile, settings.sslCaFile,
-                         settings.sslKeyPassphrase};
-    const TlsReading reading = readTlsFiles(files, QDateTime::currentDateTimeUtc());
-    if (!reading.good())
-        return Error{ErrorCode::InvalidArgument,
-                     settings.sentence(keyOf(reading.problems.first().file), reading.problems.first().text)};
-    QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
-    tls.setProtocol(QSsl::TlsV1_2OrLater);
-    tls.setLocalCertificateChain(reading.configuration.localCertificateChain());
-    tls.setPrivateKey(reading.configuration.privateKey());
-    tls.setCaCertificates(files.authorities.isEmpty() ? QSslConfiguration::systemCaCertificates()
-                                                      : reading.configuration.caCertificates());
-    tls.setPeerVerifyMode(settings.sslSkipVerify ? QSslSocket::VerifyNone : QSslSocket::VerifyPeer);
-    return tls;
-}
-
 Result<RaftOptions> raftOptions(const Settings &settings, bool listens)
 {
     RaftOptions options;
     options.dataDir = settings.raftDataDir;
+    options.relay = haProxyRelay(settings);
     options.replacesLostMajority = settings.raftReplaceLostMajority;
     options.defaultPort = int(settings.defaultRaftPort);
     const auto address = [&](const QString &key, const QString &text) -> Result<InstanceKey> {

@@ -7,6 +7,7 @@
 #include "server/core/log.h"
 #include "server/core/randomtoken.h"
 #include "server/publishing/destinations.h"
+#include "server/publishing/haproxyrelay.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "server/usecases/marking.h"
 
@@ -147,9 +148,10 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , readiness(database, clock,
                 {[this] { return watch.fleet(); }, [this] { return backendSync.node(); },
                  [this, atStart = settings.now()](const Cluster &cluster, const auto &problems) {
-                     return checkups.of(cluster, problems,
-                                        publisher.wrongRoutes(cluster)
-                                            + mistypedProxies(cluster.alias, atStart, *watch.fleet()));
+                     return checkups.of(
+                         cluster, problems,
+                         publisher.wrongRoutes(cluster) + mistypedProxies(cluster.alias, atStart, *watch.fleet())
+                             + unlistedProxies(cluster.alias, atStart, raft ? raft->status()->members : QStringList()));
                  }},
                 failoverTrials, settings.of(readiness, &Settings::policy), events, metrics)
     , assessments(database, clock, settings.of(assessments, &Settings::policy), events)

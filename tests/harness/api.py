@@ -4,6 +4,7 @@
 
 import http.client
 import json
+import ssl
 
 from . import wire
 
@@ -17,12 +18,14 @@ class ApiError(Exception):
 
 
 class _Connection(http.client.HTTPConnection):
-    def __init__(self, host: str, port: int, timeout: float, namespace: str | None) -> None:
+    def __init__(self, host: str, port: int, timeout: float, namespace: str | None, tls: ssl.SSLContext | None = None) -> None:
         super().__init__(host, port, timeout=timeout)
-        self._namespace = namespace
+        self._namespace, self._tls = namespace, tls
 
     def connect(self) -> None:
         self.sock = wire.connect(self.host, self.port, self.timeout, self._namespace)
+        if self._tls:
+            self.sock = self._tls.wrap_socket(self.sock, server_hostname=self.host)
 
 
 class Api:
@@ -30,10 +33,11 @@ class Api:
 
     def __init__(self, host: str, port: int, namespace: str | None = None) -> None:
         self.host, self.port, self.namespace = host, port, namespace
+        self.tls: ssl.SSLContext | None = None
 
     def raw(self, path: str, method: str = "GET", timeout: float = 10.0) -> tuple[int, bytes]:
         """Status and body of whatever the answer is. Raises ApiError when there is none."""
-        connection = _Connection(self.host, self.port, timeout, self.namespace)
+        connection = _Connection(self.host, self.port, timeout, self.namespace, self.tls)
         try:
             connection.request(method, _full(path))
             answer = connection.getresponse()

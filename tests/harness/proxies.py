@@ -224,3 +224,8 @@ class HaProxyPrinted(HaProxyReading):
 
     def sample(self) -> str:
         return self._printed.replace("bind :3307", f"bind {self.read_address}")
+
+    def reload_with(self, printed: str) -> None:
+        self._printed = printed
+        self.command_line()
+        self.reload()

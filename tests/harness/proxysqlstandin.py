@@ -43,7 +43,7 @@ _TABLES = ["""CREATE TABLE sessions (id INT AUTO_INCREMENT PRIMARY KEY, hostgrou
            f"INSERT INTO global_variables VALUES ('{_DELAY}', '5'), ('mysql-multiplexing', 'true'), ('{_ALSO_READER}', 'true'), "
            "('mysql-query_retries_on_failure', '1'), ('mysql-kill_backend_connection_when_disconnect', 'true')",
            "CREATE DATABASE disk", "CREATE VIEW disk.mysql_servers AS SELECT * FROM main.disk_mysql_servers",
-           f"GRANT SELECT ON disk.* TO {ProxySql.USER}",
+           f"GRANT SELECT ON disk.* TO {ProxySql.USER}", f"GRANT UPDATE ON main.global_variables TO {ProxySql.USER}",
            "CREATE VIEW runtime_global_variables AS SELECT * FROM global_variables",
            "CREATE TABLE mysql_replication_hostgroups (writer_hostgroup INT, reader_hostgroup INT)",
            "CREATE VIEW runtime_mysql_replication_hostgroups AS SELECT * FROM mysql_replication_hostgroups"]
@@ -86,6 +86,10 @@ class _Rewriter(socketserver.BaseRequestHandler):
     def _rewritten(command: bytes) -> bytes:
         if command[:1] == _PREPARE:
             return _QUERY + b"SIGNAL SQLSTATE '28000' SET MESSAGE_TEXT = 'the admin interface prepares no statements'"
+        if command[:1] == _QUERY and all(line.startswith(b"--") for line in command[1:].splitlines()):
+            return _QUERY + b"SIGNAL SQLSTATE '28000' SET MYSQL_ERRNO = 1045, MESSAGE_TEXT = 'the statement is only a comment'"
+        if command[1:] in (b"LOAD MYSQL VARIABLES TO RUNTIME", b"SAVE MYSQL VARIABLES TO DISK"):
+            return _QUERY + b"DO 0"
         table = _COPIES.get(command[1:].upper()) if command[:1] == _QUERY else None
         return _QUERY + f"CALL fill_{table}()".encode() if table else command
 

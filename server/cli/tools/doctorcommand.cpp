@@ -77,9 +77,11 @@ QList<ProxyFacts> askProxies(const ClusterPtr &cluster, const DoctorRecords &rec
     for (const DestinationSpec &spec : destinationsOf(settings)) {
         if (!spec.serves(entry.name))
             continue;
-        const Status route = unreachable.contains(spec.name)
-            ? unreachable.value(spec.name)
-            : spec.open()->checkRoute(settings.kvClusterMasterPrefix, entry);
+        const std::unique_ptr<Destination> destination = spec.open();
+        Status route = unreachable.contains(spec.name) ? unreachable.value(spec.name)
+                                                       : destination->checkRoute(settings.kvClusterMasterPrefix, entry);
+        if (route.ok())
+            route = destination->checkTraffic(entry);
         if (!route.ok() && isAway(route.error()))
             unreachable.insert(spec.name, route.error());
         proxies

@@ -93,6 +93,9 @@ PublishedMaster DoctorRecords::entryOf(const ClusterPtr &cluster) const
         const ClusterPtr known = m_fleet->clusterOf(stored->key());
         entry.name = known->alias.isEmpty() ? known->name : known->alias;
         entry.master = stored->key();
+        const PublishedMaster recorded =
+            withNames({entry.name, entry.master}, known); // it has the servers that are down too
+        entry.memberNames += recorded.memberNames + recorded.replacedNames;
     }
     return entry;
 }

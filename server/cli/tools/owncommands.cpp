@@ -131,7 +131,12 @@ int runService(const Arguments &arguments, const Settings &settings, const Strea
 
 int runProxy(const Arguments &arguments, const Settings &settings, const Streams &streams, const CliPorts &ports)
 {
-    return show(proxyConfiguration(arguments, settings, ports.clock.wall()), streams);
+    const Result<ProxyText> printed = proxyConfiguration(arguments, settings, ports.clock.wall());
+    if (!printed)
+        return show(printed.error(), streams);
+    streams.out << printed->text << Qt::flush;
+    streams.err << printed->notes;
+    return kExitDone;
 }
 
 int runBackup(const Arguments &arguments, const Settings &settings, const Streams &streams, const CliPorts &ports)

@@ -5,11 +5,11 @@
 #include "model/json/jsontext.h"
 #include "model/text/printable.h"
 #include "server/cli/commands/storedfleet.h"
-#include "server/config/settings.h"
+#include "server/cli/tools/haproxykeys.h"
+#include "server/config/proxysettings.h"
 #include "server/store/sql/database.h"
 
 #include <QJsonArray>
-#include <QRegularExpression>
 
 namespace baton {
 
@@ -22,48 +22,57 @@ constexpr QStringView kHaProxyText = uR"(# On the proxy's host:
 #   sudo cp /usr/share/baton/samples/haproxy/baton.lua /etc/haproxy/
 # In /etc/default/haproxy:
 #   EXTRAOPTS="-S %1"
-# Add this text to /etc/haproxy/haproxy.cfg, and restart HAProxy.
+# %2
 global
   lua-load /etc/haproxy/baton.lua
 
-listen %2
-  bind :%3
-%4  retries 200
+)";
+
+constexpr QStringView kHaProxySections = uR"(listen %1
+  bind :%2
+%3  retries 200
   timeout connect 50ms
   timeout queue 30s
-  server %5 127.0.0.1:1
+  server %4 127.0.0.1:1
 
-listen %6
-  bind :%7
-%4  balance leastconn
+listen %5
+  bind :%6
+%3  balance leastconn
   timeout connect 2s
-%8
+  # The servers that Baton has discovered so far. Add any that is missing.
+%7
 )";
 
 constexpr QStringView kHaProxyOptions = uR"(  mode tcp
   option tcplog
   option tcpka
+  option socket-stats
   option redispatch 1
   timeout client 9h
   timeout server 9h
   timeout client-fin 30s
 )";
 
+// Without comments: the client of MySQL 8.4 sends them, and ProxySQL refuses them. The first SELECT makes a duplicate of any row in use.
 constexpr QStringView kProxySqlText =
-    uR"(-- Run this at ProxySQL's admin port. Give the applications' users default_hostgroup %1; readers are in %2.
-INSERT INTO mysql_servers (hostgroup_id, hostname, port) VALUES %3;
+    uR"(INSERT INTO mysql_servers (hostgroup_id, hostname, port) SELECT hostgroup_id, hostname, port FROM mysql_servers WHERE hostgroup_id IN (%1, %2)%3;
 LOAD MYSQL SERVERS TO RUNTIME;
 SAVE MYSQL SERVERS TO DISK;
--- Otherwise a failover can write a row twice. This applies to all clusters of this ProxySQL.
 UPDATE global_variables SET variable_value = '0' WHERE variable_name = 'mysql-query_retries_on_failure';
 %4LOAD MYSQL VARIABLES TO RUNTIME;
 SAVE MYSQL VARIABLES TO DISK;
-
 )";
 
 constexpr QStringView kProxySqlForMariaDb =
-    uR"(-- Otherwise a client that gives up can make MariaDB report commits as successful that no replica has. This too applies to all clusters.
-UPDATE global_variables SET variable_value = 'false' WHERE variable_name = 'mysql-kill_backend_connection_when_disconnect';
+    uR"(UPDATE global_variables SET variable_value = 'false' WHERE variable_name = 'mysql-kill_backend_connection_when_disconnect';
+)";
+
+constexpr QStringView kProxySqlNotes = uR"(
+-- Run the statements at ProxySQL's admin port. The variables apply to all its clusters; without them, a failover can repeat or lose writes.
+-- The INSERT fails on a UNIQUE constraint if hostgroup %1 or %2 is in use. Then put free ones into the keys below, and run this again.
+-- ProxySQL can shun a server that lacks its monitor's account. Create that on %3, as in mysql-monitor_username and mysql-monitor_password:
+--   CREATE USER 'monitor'@'PROXY_HOST' IDENTIFIED BY 'PASSWORD'; GRANT %4 ON *.* TO 'monitor'@'PROXY_HOST';
+-- Add the applications' users to mysql_users, with default_hostgroup %1. The readers are in %2.
 )";
 
 /// The other clusters of a key stay in it.
@@ -83,64 +92,65 @@ QString keysComment(const QString &mark, const QJsonObject &keys)
     return text;
 }
 
-QString haProxyName(QString text)
-{
-    static const QRegularExpression other(u"[^A-Za-z0-9_.:-]"_s);
-    return text.replace(other, u"_"_s);
-}
-
 QString serverRow(const QString &hostgroup, const InstanceKey &key)
 {
-    return u"(%1, '%2', %3)"_s.arg(hostgroup, printable(key.host).replace(u'\'', u"''"_s), QString::number(key.port));
+    return u" UNION ALL SELECT %1, '%2', %3"_s.arg(hostgroup, printable(key.host).replace(u'\'', u"''"_s),
+                                                   QString::number(key.port));
 }
 
-} // namespace
-
-QJsonObject haProxyKeys(const Cluster &cluster, const Settings &settings)
+QString haProxySections(const Cluster &cluster, const QString &alias, const Settings &routed)
 {
-    const QString &alias = cluster.alias;
-    const auto &writers = settings.haProxyWriterServers;
-    QString name = haProxyName(alias);
-    while (!writers.key(name + u"/master"_s).isEmpty())
-        name += u'_';
-    const QString writer = writers.value(alias, name + u"/master"_s);
-    const QString backend = writer.section(u'/', 0, 0);
-    const QString readers = settings.haProxyReaderBackends.value(alias, backend + u"_readers"_s);
-    QJsonObject keys{{u"HAProxyWriterServers"_s, withCluster(writers, alias, writer)},
-                     {u"HAProxyReaderBackends"_s, withCluster(settings.haProxyReaderBackends, alias, readers)},
-                     {u"HAProxyHoldTraffic"_s, true},
-                     {u"PublishReaders"_s, true}};
-    const QStringList sockets = settings.haProxyRuntimeSockets.isEmpty() ? QStringList{u"/run/haproxy-master.sock"_s}
-                                                                         : settings.haProxyRuntimeSockets;
-    if (!settings.haProxyClusterSockets.contains(alias))
-        keys.insert(u"HAProxyRuntimeSockets", QJsonArray::fromStringList(sockets));
-    return keys;
-}
-
-QString haProxyConfiguration(const Cluster &cluster, const Settings &settings)
-{
-    constexpr int kFirstPort = 3306;
-    const QString &alias = cluster.alias;
-    const QJsonObject keys = haProxyKeys(cluster, settings);
-    const QString writer = keys[u"HAProxyWriterServers"][alias].toString(), backend = writer.section(u'/', 0, 0);
-    const QString readers = keys[u"HAProxyReaderBackends"][alias].toString();
-    const QString socket =
-        settings.haProxyClusterSockets.value(alias, keys[u"HAProxyRuntimeSockets"][0].toString()).section(u',', 0, 0);
-    const QStringList served = settings.haProxyWriterServers.keys();
-    const qsizetype port = kFirstPort + 2 * (served.contains(alias) ? served.indexOf(alias) : served.size());
     QString servers;
     for (const ServerPtr &server : cluster.servers) {
         // Without `none`, a name that does not resolve would keep HAProxy from starting.
         servers += u"  server %1:%2 %1:%2 init-addr libc,none\n"_s.arg(haProxyName(server->key().host),
                                                                        QString::number(server->key().port));
     }
-    return kHaProxyText.arg(socket + (socket.startsWith(u'/') ? u",mode,660,group,baton"_s : QString()), backend,
-                            QString::number(port), kHaProxyOptions, writer.section(u'/', 1), readers,
-                            QString::number(port + 1), servers)
-        + keysComment(u"#"_s, keys);
+    const QString writer = routed.haProxyWriterServers[alias];
+    return kHaProxySections.arg(writer.section(u'/', 0, 0), routed.haProxyWriterPorts[alias], kHaProxyOptions,
+                                writer.section(u'/', 1), routed.haProxyReaderBackends[alias],
+                                routed.haProxyReaderPorts[alias], servers);
 }
 
-QString proxySqlConfiguration(const Cluster &cluster, const Settings &settings)
+/// A line for each listener of the cluster that the printed text would change.
+QString changedListeners(const QString &alias, const Settings &routed, const QList<HaProxyListener> &listeners)
+{
+    const QHash<QString, QString> ports{
+        {routed.haProxyWriterServers[alias].section(u'/', 0, 0), routed.haProxyWriterPorts[alias]},
+        {routed.haProxyReaderBackends[alias], routed.haProxyReaderPorts[alias]}};
+    QStringList lines;
+    for (const auto &[section, port, host] : listeners) {
+        if (ports.contains(section) && (ports[section].toInt() != port || !host.isEmpty()))
+            lines << u"Warning: the section %1 listens on %2:%3 now, and on :%4 with this text.\n"_s.arg(
+                section, host, QString::number(port), ports[section]);
+    }
+    lines.removeDuplicates();
+    return lines.join(QString());
+}
+
+/// `clusters` are by alias, and share their proxies.
+Result<ProxyText> haProxyConfiguration(const QMap<QString, ClusterPtr> &clusters, Settings settings, bool isWholeFile)
+{
+    const QList<HaProxyListener> listeners = haProxyListenersOf(clusters.firstKey(), settings);
+    ProxyText printed;
+    for (const auto &[alias, cluster] : clusters.asKeyValueRange()) {
+        BATON_TRY(routed, withHaProxyRoute(settings, alias, listeners));
+        settings = routed;
+        printed.text += haProxySections(*cluster, alias, settings);
+        printed.notes += changedListeners(alias, settings, listeners);
+    }
+    const QString socket = haProxySocketsOf(settings, clusters.firstKey()).first();
+    const QString options = socket + (socket.startsWith(u'/') ? u",mode,660,group,baton"_s : QString());
+    printed.text.prepend(
+        isWholeFile ? kHaProxyText.arg(
+            options + u" -f /etc/haproxy/baton.cfg"_s,
+            u"Save this text as /etc/haproxy/baton.cfg. Restart HAProxy the first time, and reload it later."_s)
+                    : kHaProxyText.arg(options, u"Add this text to /etc/haproxy/haproxy.cfg, and restart HAProxy."_s));
+    printed.text += keysComment(u"#"_s, haProxyKeys(settings));
+    return printed;
+}
+
+ProxyText proxySqlConfiguration(const Cluster &cluster, const Settings &settings)
 {
     constexpr qint64 kStep = 10;
     qint64 last = std::max(settings.proxySqlWriterHostgroup, settings.proxySqlReaderHostgroup);
@@ -164,22 +174,16 @@ QString proxySqlConfiguration(const Cluster &cluster, const Settings &settings)
         keys.insert(u"ProxySQLAdminUser", u"admin"_s);
         keys.insert(u"ProxySQLAdminPassword", u"${PROXYSQL_PASSWORD}"_s);
     }
-    const QStringView ofFlavour = cluster.master()->instance.version.isMariaDb() ? kProxySqlForMariaDb : QStringView();
-    return kProxySqlText.arg(writers, readers, rows.join(u", "), ofFlavour) + keysComment(u"--"_s, keys);
+    const bool isMariaDb = cluster.master()->instance.version.isMariaDb();
+    const QString privilege = isMariaDb ? u"REPLICA MONITOR"_s : u"REPLICATION CLIENT"_s;
+    return {kProxySqlText.arg(writers, readers, rows.join(QString()), isMariaDb ? kProxySqlForMariaDb : QStringView()),
+            kProxySqlNotes.arg(writers, readers, printable(cluster.master()->key().toString()), privilege)
+                + keysComment(u"--"_s, keys)};
 }
 
-Result<QString> proxyConfiguration(const Arguments &arguments, const Settings &settings, Wall now)
+Result<ClusterPtr> clusterToRoute(const FleetSnapshot &fleet, const QString &name)
 {
-    const QString kind = arguments.positional.value(1).toLower();
-    const QString name = arguments.positional.value(2, arguments.alias);
-    if ((kind != u"haproxy" && kind != u"proxysql") || name.isEmpty() || arguments.positional.size() > 3)
-        return Error{ErrorCode::InvalidArgument,
-                     u"proxy is followed by haproxy or proxysql, and a cluster: baton proxy haproxy shop"_s};
-    const auto database = openBackendToRead(settings);
-    if (!database)
-        return database.error().within(u"Start the service first, so that it discovers the cluster"_s);
-    BATON_TRY(stored, loadFleet(**database, now));
-    const ClusterPtr cluster = stored.fleet->findCluster(name);
+    const ClusterPtr cluster = fleet.findCluster(name);
     if (!cluster || !cluster->master())
         return Error{
             ErrorCode::NotFound,
@@ -189,7 +193,35 @@ Result<QString> proxyConfiguration(const Arguments &arguments, const Settings &s
         return Error{ErrorCode::Conflict,
                      u"Cluster %1 needs an alias, which lasts through failovers; `baton init` gives it one"_s.arg(
                          cluster->name)};
-    return kind == u"haproxy" ? haProxyConfiguration(*cluster, settings) : proxySqlConfiguration(*cluster, settings);
+    return cluster;
+}
+
+} // namespace
+
+Result<ProxyText> proxyConfiguration(const Arguments &arguments, const Settings &settings, Wall now)
+{
+    const QString kind = arguments.positional.value(1).toLower();
+    const QString name = arguments.positional.value(2, arguments.alias);
+    QStringList names(name);
+    if (name.isEmpty()) {
+        names = kind == u"haproxy" ? settings.haProxyWriterServers.keys() : QStringList();
+        names.removeIf([&settings](const QString &alias) { return settings.haProxyClusterSockets.contains(alias); });
+    }
+    if ((kind != u"haproxy" && kind != u"proxysql") || names.isEmpty() || arguments.positional.size() > 3)
+        return Error{ErrorCode::InvalidArgument,
+                     u"proxy is followed by haproxy or proxysql, and a cluster: baton proxy haproxy shop"_s};
+    const auto database = openBackendToRead(settings);
+    if (!database)
+        return database.error().within(u"Start the service first, so that it discovers the cluster"_s);
+    BATON_TRY(stored, loadFleet(**database, now));
+    QMap<QString, ClusterPtr> clusters;
+    for (const QString &one : std::as_const(names)) {
+        BATON_TRY(cluster, clusterToRoute(*stored.fleet, one));
+        clusters.insert(name.isEmpty() ? one : cluster->alias, cluster);
+    }
+    if (kind == u"haproxy")
+        return haProxyConfiguration(clusters, settings, name.isEmpty());
+    return proxySqlConfiguration(*clusters.first(), settings);
 }
 
 } // namespace baton

@@ -5,20 +5,16 @@
 #include "model/topology/fleet.h"
 #include "server/cli/arguments/arguments.h"
 
-#include <QJsonObject>
-
 namespace baton {
 
 struct Settings;
 
-/// Baton's keys for HAProxy, with this cluster added.
-QJsonObject haProxyKeys(const Cluster &cluster, const Settings &settings);
-/// The sections for haproxy.cfg. Their comments have the other steps, and Baton's keys.
-QString haProxyConfiguration(const Cluster &cluster, const Settings &settings);
-/// The same for ProxySQL's admin interface.
-QString proxySqlConfiguration(const Cluster &cluster, const Settings &settings);
+struct ProxyText {
+    QString text;
+    QString notes{}; ///< for standard error
+};
 
-/// The output of `baton proxy haproxy|proxysql CLUSTER`. Only reads the backend.
-Result<QString> proxyConfiguration(const Arguments &arguments, const Settings &settings, Wall now);
+/// The output of `baton proxy`. Only reads the backend, and HAProxy's ports.
+Result<ProxyText> proxyConfiguration(const Arguments &arguments, const Settings &settings, Wall now);
 
 } // namespace baton

@@ -10,6 +10,7 @@
 #include "server/cli/verbs/service.h"
 #include "server/core/clock.h"
 #include "server/core/randomtoken.h"
+#include "server/publishing/applicationroute.h"
 #include "server/recovery/hooks.h"
 
 #include <QFileInfo>
@@ -459,8 +460,7 @@ Result<int> drill(Call &call)
     BATON_TRY(login, applicationLogin(call));
     login.forbidsClearText = settings.mySqlTopologyForbidClearTextPassword;
     BATON_TRY(service, Service::find(call));
-    DrillClient client(
-        login, {u"MySQLTopology"_s, settings.mySqlTopologySslCaFile, {}, {}, {}, !settings.mySqlTopologySslSkipVerify});
+    DrillClient client(login, applicationTls(settings));
     Drill drill(call, settings, service, client, timeout);
     if (const Status ready = drill.checkCanBegin(); !ready)
         return failed(u"The drill does not begin: %1."_s.arg(ready.error().message));

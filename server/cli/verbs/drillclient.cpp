@@ -3,6 +3,7 @@
 #include "server/cli/verbs/drillclient.h"
 
 #include "server/core/randomtoken.h"
+#include "server/publishing/applicationroute.h"
 
 #include <QRegularExpression>
 
@@ -14,23 +15,7 @@ DrillClient::DrillClient(ServerLogin login, ServerTls tls) : m_login(std::move(l
 
 Result<QStringList> DrillClient::ask(ServerConnection &connection, const QStringList &statements) const
 {
-    constexpr int kDenied = 1045, kNeedsTls = 3159;
-    std::optional<ServerFault> fault = connection.open(m_login);
-    if (fault && (fault->number == kDenied || fault->number == kNeedsTls || fault->number == kPluginNotAllowed)) {
-        ServerLogin secure = m_login;
-        secure.tls = &m_tls;
-        if (const auto second = connection.open(secure); !second || fault->number == kNeedsTls)
-            fault = second;
-    }
-    QStringList values;
-    for (qsizetype next = 0; !fault && next < statements.size(); ++next)
-        fault = connection.ask(statements[next], [&values](ServerRows &rows) {
-            while (rows.next())
-                values << QString::fromUtf8(rows.cell(0));
-        });
-    if (fault)
-        return Error{ErrorCode::Refused, u"%1:%2: %3"_s.arg(m_login.host, QString::number(m_login.port), fault->said)};
-    return values;
+    return askAsApplication(connection, m_login, m_tls, statements);
 }
 
 // Here and below, a transaction keeps a proxy from sending the query to a reader.

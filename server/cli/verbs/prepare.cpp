@@ -9,7 +9,7 @@
 #include "server/cli/init/configtext.h"
 #include "server/cli/init/missinggrants.h"
 #include "server/cli/tools/doctorcommand.h"
-#include "server/cli/tools/proxycommand.h"
+#include "server/cli/tools/haproxykeys.h"
 #include "server/cli/verbs/remedyrunner.h"
 
 #include <QJsonArray>
@@ -105,7 +105,11 @@ Result<Preparation> planPreparation(const Call &call, const init::ConfigFile &co
 {
     using enum CureStage;
     Preparation plan;
-    QJsonObject keys = call.arguments.proxy.isEmpty() ? QJsonObject() : haProxyKeys(*found.cluster, config.settings);
+    QJsonObject keys;
+    if (const QString &alias = found.cluster->alias; !call.arguments.proxy.isEmpty()) {
+        BATON_TRY(routed, withHaProxyRoute(config.settings, alias, haProxyListenersOf(alias, config.settings)));
+        keys = haProxyKeys(routed);
+    }
     const auto addKeys = [&keys](const QJsonObject &more) {
         for (const QString &key : more.keys())
             keys.insert(key, more[key]);

@@ -221,10 +221,11 @@ QStringList clusterLines(const QJsonObject &status)
             lines << line[u"text"].toString();
     }
     const QJsonObject routes = status[u"routes"].toObject();
+    const bool isMasterUp = !status[u"servers"][0][u"semiSync"].toString().isEmpty(); // see serverStatus()
     for (auto route = routes.begin(); route != routes.end(); ++route) {
         const QString target = route.key().contains(u"(readers)") ? u"the readers"_s : status[u"published"].toString();
         if (route->toString().isEmpty())
-            lines << u"%1 leads to %2."_s.arg(route.key(), target);
+            lines << (isMasterUp ? u"%1 leads to %2."_s : u"%1 is set to %2."_s).arg(route.key(), target);
     }
     lines << status[u"jobs"].toVariant().toStringList();
     for (const QJsonValue problem : status[u"assessment"][u"problems"].toArray()) {

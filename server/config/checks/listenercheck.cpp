@@ -4,6 +4,8 @@
 
 #include "server/core/listenaddress.h"
 
+#include <QSslKey>
+
 namespace baton {
 
 using namespace Qt::StringLiterals;
@@ -106,6 +108,24 @@ ListenerCheck checkListener(const Settings &settings, const QDateTime &now)
     if (settings.serveAgentsHttp)
         checkAgentListener(settings, now, check);
     return check;
+}
+
+Result<QSslConfiguration> raftTls(const Settings &settings)
+{
+    const TlsFiles files{settings.sslCertFile, settings.sslPrivateKeyFile, settings.sslCaFile,
+                         settings.sslKeyPassphrase};
+    const TlsReading reading = readTlsFiles(files, QDateTime::currentDateTimeUtc());
+    if (!reading.good())
+        return Error{ErrorCode::InvalidArgument,
+                     settings.sentence(keyOf(reading.problems.first().file), reading.problems.first().text)};
+    QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
+    tls.setProtocol(QSsl::TlsV1_2OrLater);
+    tls.setLocalCertificateChain(reading.configuration.localCertificateChain());
+    tls.setPrivateKey(reading.configuration.privateKey());
+    tls.setCaCertificates(files.authorities.isEmpty() ? QSslConfiguration::systemCaCertificates()
+                                                      : reading.configuration.caCertificates());
+    tls.setPeerVerifyMode(settings.sslSkipVerify ? QSslSocket::VerifyNone : QSslSocket::VerifyPeer);
+    return tls;
 }
 
 } // namespace baton

@@ -24,4 +24,7 @@ QString keyOf(QString TlsFiles::*file);
 /// Reads certificates and keys where they are used. Apart from loadSettings(), because a command on the backend needs none of them.
 ListenerCheck checkListener(const Settings &settings, const QDateTime &now);
 
+/// The listener's certificate for both ends of a connection between nodes. Without SSLCAFile the system's authorities are believed.
+Result<QSslConfiguration> raftTls(const Settings &settings);
+
 } // namespace baton

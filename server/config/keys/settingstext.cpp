@@ -78,7 +78,7 @@ bool isSame(const SettingRow &row, const Settings &a, const Settings &b)
 QStringView subjectOfKey(const QString &key)
 {
     static const QList<std::pair<QStringView, QStringView>> subjects{
-        {u"Proxies and readers", u"Proxy|HoldTraffic|Reader"},
+        {u"Proxies and readers", u"Proxy|HoldTraffic|Reader|^Application"},
         {u"Agents", u"Agent|Seed[A-Z]"},
         {u"Alerts, metrics and logs", u"^(Web|Graphite|Prometheus|Audit|Debug|EnableSyslog|Doctor|Problem|Snapshot)"},
         {u"Backend", u"Backend|SQLite|Orchestrator|Database"},

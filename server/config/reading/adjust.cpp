@@ -265,6 +265,7 @@ void adjustPublishing(Draft &draft, const QProcessEnvironment &environment)
 {
     Settings &s = draft.settings;
     expandPassword(draft, KEY("EtcdPassword"), s.etcdPassword, environment);
+    expandPassword(draft, KEY("ApplicationPassword"), s.applicationPassword, environment);
     expandPassword(draft, KEY("ProxySQLAdminPassword"), s.proxySqlAdminPassword, environment);
     if (s.consulAclToken.isEmpty() && !s.consulAddress.isEmpty()) // as with every client of Consul
         s.consulAclToken = environment.value(KEY("CONSUL_HTTP_TOKEN"));

@@ -18,7 +18,7 @@ static bool namesAFile(const QString &key)
 static bool isExpanded(const QString &key)
 {
     return key == u"MySQLTopologyPassword" || key == u"MySQLOrchestratorPassword" || key == u"EtcdPassword"
-        || key == u"ProxySQLAdminPassword" || key == u"WebhookSecret";
+        || key == u"ProxySQLAdminPassword" || key == u"WebhookSecret" || key == u"ApplicationPassword";
 }
 
 QString literalNote(const QString &path)

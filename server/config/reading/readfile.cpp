@@ -42,6 +42,17 @@ QJsonValue jsonValueOf(const JsonNode &node, bool foldsNames = false)
     return {};
 }
 
+/// Templates write 5 also as "5" or 5.0. A leading zero may mean octal, and "5.000" five thousand.
+std::optional<qint64> wholeNumberOf(const JsonNode &node)
+{
+    static const QRegularExpression bare(QStringLiteral(R"(^(-?\d+)(\.0+)?$)"));
+    static const QRegularExpression quoted(QStringLiteral(R"(^(0|-?[1-9]\d*)(\.0)?$)"));
+    bool ok = false;
+    const qint64 number =
+        (node.kind == JsonNode::Kind::Number ? bare : quoted).match(node.text).captured(1).toLongLong(&ok);
+    return ok ? std::optional(number) : std::nullopt;
+}
+
 /// Stores a node in the member a row names; an error text when it does not fit.
 struct Setter {
     Settings &settings;
@@ -51,18 +62,25 @@ struct Setter {
 
     QString expected() const { return QStringLiteral("expected %1, found %2").arg(typeText(row), node.shown()); }
 
+    std::optional<bool> boolean() const
+    {
+        if (node.kind == Kind::Bool)
+            return node.boolean;
+        const QString word = node.text.toLower();
+        return word == u"true" || word == u"false" ? std::optional(word == u"true") : std::nullopt;
+    }
+
     QString operator()(bool Settings::*member) const
     {
-        if (node.kind != Kind::Bool)
+        if (!boolean())
             return expected();
-        settings.*member = node.boolean;
+        settings.*member = *boolean();
         return {};
     }
     QString operator()(qint64 Settings::*member) const
     {
-        bool ok = false;
-        const qint64 number = node.text.toLongLong(&ok);
-        if (node.kind != Kind::Number || !ok || number < row.least)
+        const qint64 number = wholeNumberOf(node).value_or(0);
+        if (!wholeNumberOf(node) || number < row.least)
             return expected();
         if (number > kMostNumber || number < -kMostNumber)
             return QStringLiteral("expected at most %1, found %2").arg(kMostNumber).arg(node.text);
@@ -78,8 +96,8 @@ struct Setter {
     }
     QString operator()(QStringList Settings::*member) const
     {
-        if (row.isByCluster && node.kind == Kind::Bool) {
-            settings.*member = node.boolean ? QStringList{QStringLiteral("*")} : QStringList();
+        if (row.isByCluster && boolean()) {
+            settings.*member = *boolean() ? QStringList{QStringLiteral("*")} : QStringList();
             return {};
         }
         if (node.kind != Kind::Array && node.kind != Kind::Null)
@@ -99,9 +117,9 @@ struct Setter {
     {
         if (row.isByCluster && node.kind == Kind::String) {
             (settings.*member).clear();
-            if (node.text
+            if (node.text.toLower()
                 != toString(DurabilityPolicy::Unmanaged)) // the default, which must equal a key that is not set
-                (settings.*member).insert(QStringLiteral("*"), node.text);
+                (settings.*member).insert(QStringLiteral("*"), node.text.toLower());
             return {};
         }
         if (node.kind == Kind::Null) {
@@ -113,9 +131,11 @@ struct Setter {
         for (const auto &[name, value] : node.members) {
             if (value.kind == Kind::Null)
                 continue;
-            if (value.kind != Kind::String)
+            const std::optional<qint64> number = value.kind == Kind::Number ? wholeNumberOf(value) : std::nullopt;
+            if (value.kind != Kind::String && !number)
                 return QStringLiteral("expected a string for \"%1\", found %2").arg(shownValue(name), value.shown());
-            (settings.*member).insert(name, value.text);
+            const QString text = number ? QString::number(*number) : value.text;
+            (settings.*member).insert(name, row.isByCluster ? text.toLower() : text);
         }
         return {};
     }

@@ -50,7 +50,8 @@ class BehindProxies(Published):
         return process.wait_until(condition, seconds, what)
 
     def printed(self, kind: str) -> str:
-        return subprocess.check_output([OPTIONS.baton, "proxy", kind, ALIAS, "-config", self.baton.config], text=True, timeout=LIMIT)
+        return subprocess.check_output([OPTIONS.baton, "proxy", kind, ALIAS, "-config", self.baton.config], text=True, timeout=LIMIT,
+                                       stderr=subprocess.STDOUT)
 
     def set_up_proxies(self, **overrides) -> None:
         self.sb.master.sql("SET GLOBAL read_only = 0")

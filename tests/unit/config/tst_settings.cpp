@@ -17,6 +17,7 @@ private Q_SLOTS:
     void theDefaultsAreUpstreams();
     void withoutAFile();
     void keysMatchInAnyCaseAndTheLastWins();
+    void valuesMayBeWrittenAsTemplatesDo();
     void laterFilesWin();
     void wrongValuesAreNamed_data();
     void wrongValuesAreNamed();
@@ -40,7 +41,7 @@ void TstSettings::everyUpstreamKeyHasARow()
         ++keys;
     }
     QCOMPARE(keys, 190);
-    QCOMPARE(settingRows().size(), 264); // with those of our own
+    QCOMPARE(settingRows().size(), 269); // with those of our own
 }
 
 void TstSettings::theDefaultsAreUpstreams()
@@ -94,6 +95,19 @@ void TstSettings::keysMatchInAnyCaseAndTheLastWins()
     QVERIFY(s.warnings.first().contains(u"after the closing '}' is ignored"));
 }
 
+void TstSettings::valuesMayBeWrittenAsTemplatesDo()
+{
+    Files files;
+    const Settings s =
+        files.good("{\"InstancePollSeconds\": \"7\", \"AuditPurgeDays\": 9.0, \"PublishReaders\": \"True\","
+                   " \"Durability\": \"Lossless\", \"HAProxyWriterPorts\": {\"shop\": 3306}}");
+    QCOMPARE(s.instancePollSeconds, 7);
+    QCOMPARE(s.auditPurgeDays, 9);
+    QVERIFY(s.publishReaders);
+    QCOMPARE(s.durability.first(), u"lossless");
+    QCOMPARE(s.haProxyWriterPorts.first(), u"3306");
+}
+
 void TstSettings::laterFilesWin()
 {
     Files files;
@@ -143,8 +157,8 @@ void TstSettings::wrongValuesAreNamed_data()
     row("{\"HTTPAdvertise\": \"http://host:3000/\"}",
         ":1: HTTPAdvertise: expected scheme, host and port without a path, such as http://host:3000, found \"http://host:3000/\"");
     row("{\"db\": {\"hots\": \"x\"}}", ":1: db: \"hots\" is not one of database, host, password, port, user");
-    row("{\"db\": {\"port\": \"3306\"}}",
-        ":1: MySQLOrchestratorPort: expected whole number, 0 or more, found \"3306\"");
+    row("{\"db\": {\"port\": \"03306\"}}",
+        ":1: MySQLOrchestratorPort: expected whole number, 0 or more, found \"03306\"");
 }
 
 void TstSettings::wrongValuesAreNamed()

@@ -92,6 +92,13 @@ void TstValues::badValues_data()
     row("\"HAProxyWriterServers\": {\"shop\": \"a/b\"}", "or shop in HAProxyClusterSockets");
     row("\"HAProxyClusterSockets\": {\"shop\": \"/a,b\"}", "or host:port, found \"b\"");
     row("\"ProxySQLClusterAddresses\": {\"shop\": \"p\"}", "needs shop in ProxySQLWriterHostgroups");
+    row("\"HAProxyWriterPorts\": {\"shop\": 3306, \"blog\": \"3306\"}", "shop has port 3306, and so has blog");
+    row("\"HAProxyReaderPorts\": {\"shop\": 3306}, \"HAProxyWriterPorts\": {\"blog\": 3306}",
+        "and so has blog in HAProxyWriterPorts");
+    row("\"HAProxyReaderPorts\": {\"shop\": 70000}", "expected a port from 2 to 65535");
+    row("\"ApplicationAddresses\": {\"shop\": \"proxy1:3306\"}", "needs ApplicationUser");
+    row("\"ApplicationAddresses\": {\"shop\": \"app:secret@proxy1\"}", "expected host:port or user@host:port");
+    row("\"ApplicationAddresses\": {\"shop\": \"app@p\", \"blog\": \"app@p\"}", "is listed twice");
     row("\"HAProxyReaderBackends\": {\"shop\": \"r\"}", "needs PublishReaders, too");
     row("\"HAProxyReaderBackends\": {\"shop\": \"r; disable\"}", "expected a value such as \"readers\"");
     row("\"ProxySQLReaderHostgroups\": {\"shop\": \"2\"}", "needs shop in ProxySQLWriterHostgroups");

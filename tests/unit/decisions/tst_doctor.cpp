@@ -190,6 +190,7 @@ const QList<Defect> kDefects{
     {"proxy-restart warning m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .forgetsAddress = true}}; }},
     {"proxy-socket warning m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .hidesOldWorkers = true}}; }},
     {"proxy-retries info m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .repeatsStatements = true}}; }},
+    {"proxy-cluster warning m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .followsReadOnly = true, .copiesServers = true}}; }},
     {"proxy-kills warning m", [](Patient &p) { p.accepted << u"old-master-account"_s; p.proxies = {{.name = u"p"_s, .killsSessions = true}}; for (const char host : {'m', 'a', 'b'}) p.is(host).version = ServerVersion::parse(u"10.11.14-MariaDB"_s); }},
     {"", [](Patient &p) { p.proxies = {{.name = u"p"_s, .killsSessions = true}}; }},
     {"proxy-drain info m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .keepsAfterInsert = true}}; }},

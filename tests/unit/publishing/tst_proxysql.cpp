@@ -13,7 +13,7 @@ using namespace baton;
 using namespace baton::test;
 using namespace Qt::StringLiterals;
 
-/// On SQLite, as ProxySQL's admin port is. The cluster `shop` has the servers `a` and `b`, and hostgroup 10.
+/// On SQLite, as ProxySQL's admin port is. The cluster `shop` has the servers `a`, `b` and `c`, and hostgroup 10.
 class TstProxySql : public QObject
 {
     Q_OBJECT
@@ -94,6 +94,14 @@ class TstProxySql : public QObject
             const Status done = open()->deliver({}, entry);
             return done.ok() ? rows(u"runtime_"_s, columns) : done.error().message;
         }
+        /// What a node reports after its delivery.
+        QString trouble(const PublishedMaster &entry)
+        {
+            const auto destination = open();
+            const Status done = destination->deliver({}, entry);
+            const Status checked = done.ok() ? destination->checkTraffic(entry) : done;
+            return checked.ok() ? QString() : checked.error().message;
+        }
         QString rows(const QString &layer, const QString &columns = u"hostgroup_id || hostname"_s)
         {
             QStringList all;
@@ -108,7 +116,7 @@ class TstProxySql : public QObject
         PublishedMaster entry{u"shop"_s, {host, 3306}};
         entry.isWithdrawn = isWithdrawn;
         entry.masterNames = {entry.master, {host + u".reported"_s, 3306}};
-        entry.memberNames = {{u"a"_s, 3306}, {u"b"_s, 3306}};
+        entry.memberNames = {{u"a"_s, 3306}, {u"b"_s, 3306}, {u"c"_s, 3306}};
         return entry;
     }
 
@@ -189,6 +197,91 @@ private Q_SLOTS:
             QVERIFY(proxy.deliver(shop(u"a"_s)).contains(u"correct ProxySQLWriterHostgroups"));
             QCOMPARE(proxy.rows({}), u"10a 20b 20c"_s);
             QCOMPARE(proxy.loads, 0);
+        }
+    }
+
+    void swappedKeysAreRefusedJustAfterASwitchover()
+    {
+        for (const QString &writer : {u"a"_s, u"b"_s}) {
+            Proxy proxy(u"(10, '%1'), (20, 'a'), (20, 'b'), (20, 'c')"_s.arg(writer),
+                        u"status = 'OFFLINE_SOFT' WHERE hostgroup_id = 20 AND hostname <> 'c'"_s);
+            proxy.options.writerHostgroups = {{u"shop"_s, 20}};
+            proxy.options.readerHostgroups = {{u"shop"_s, 10}};
+            PublishedMaster entry = shop(u"b"_s);
+            entry.replicaNames = {{u"a"_s, 3306}, {u"c"_s, 3306}};
+            QVERIFY(proxy.deliver(entry).contains(u"correct ProxySQLWriterHostgroups"));
+            QCOMPARE(proxy.loads, 0);
+        }
+    }
+
+    void anOfflineStandbyAmongTheWritersIsNoSignOfSwappedKeys()
+    {
+        Proxy proxy(u"(10, 'a'), (10, 'b'), (20, 'b')"_s, u"weight = 0 WHERE hostgroup_id = 10 AND hostname = 'b'"_s);
+        proxy.options.readerHostgroups = {{u"shop"_s, 20}};
+        PublishedMaster entry = shop(u"a"_s);
+        entry.replicaNames = {{u"b"_s, 3306}};
+        QCOMPARE(proxy.deliver(entry), u"10a 20b"_s);
+    }
+
+    void theHostgroupsOfAnotherApplicationAreNotTakenOver()
+    {
+        Proxy proxy(u"(10, 'x'), (20, 'y')"_s);
+        proxy.options.readerHostgroups = {{u"shop"_s, 20}};
+        PublishedMaster entry = shop(u"a"_s);
+        entry.readers = {{u"b"_s, 3306}};
+        QVERIFY(proxy.trouble(entry).startsWith(u"hostgroup 10 has x:3306"));
+        QCOMPARE(proxy.rows({}), u"10x 20y"_s);
+        proxy.options.writerHostgroups = {{u"shop"_s, 30}};
+        QVERIFY(proxy.trouble(entry).startsWith(u"hostgroup 20 has y:3306"));
+        QCOMPARE(proxy.rows({}, u"hostgroup_id || hostname || status"_s), u"10xONLINE 20yONLINE 30aONLINE"_s);
+    }
+
+    void aFailoverGoesOnBesideForeignRowsAndLeavesThem()
+    {
+        for (const bool isMonitored : {false, true}) {
+            Proxy proxy(u"(10, 'a'), (10, 'x'), (20, 'c'), (20, 'x')"_s);
+            if (isMonitored)
+                proxy.startMonitor();
+            proxy.options.readerHostgroups = {{u"shop"_s, 20}};
+            QVERIFY(proxy.deliver(shop(u"a"_s, true)).startsWith(u"10x "));
+            PublishedMaster entry = shop(u"b"_s);
+            entry.readers = {{u"c"_s, 3306}};
+            entry.replacedNames = {{u"a"_s, 3306}};
+            QVERIFY(proxy.trouble(entry).startsWith(u"hostgroup 10 also sends traffic to x:3306"));
+            QCOMPARE(proxy.rows(u"runtime_"_s, u"hostgroup_id || hostname || status || comment"_s),
+                     u"10bONLINE 10xONLINE 20cONLINE 20xONLINE"_s);
+        }
+    }
+
+    void anOldMasterIsKnownByItsAddressToo()
+    {
+        for (const QString &name : {u"10.0.0.1"_s, u"a.dns"_s})
+            QCOMPARE(Proxy(u"(10, '%1')"_s.arg(name)).deliver(shop(u"b"_s)), u"10b"_s);
+    }
+
+    void besideTheMonitorAWritableReplicaIsNoReader()
+    {
+        Proxy proxy(u"(10, 'a'), (20, 'b'), (20, 'c')"_s);
+        proxy.startMonitor();
+        proxy.options.readerHostgroups = {{u"shop"_s, 20}};
+        PublishedMaster entry = shop(u"a"_s);
+        entry.readers = {{u"b"_s, 3306}, {u"c"_s, 3306}};
+        entry.writableNames = {{u"c"_s, 3306}};
+        const QString columns = u"hostgroup_id || hostname || status"_s;
+        QCOMPARE(proxy.deliver(entry, columns), u"10aONLINE 20bONLINE 20cOFFLINE_SOFT"_s);
+        entry.writableNames.insert({u"b"_s, 3306});
+        QCOMPARE(proxy.deliver(entry, columns), u"10aONLINE 20aONLINE 20bOFFLINE_SOFT 20cOFFLINE_SOFT"_s);
+        entry.writableNames.clear();
+        QCOMPARE(proxy.deliver(entry, columns), u"10aONLINE 20bONLINE 20cONLINE"_s);
+    }
+
+    void aWriterThatGetsNoTrafficIsReported()
+    {
+        for (const QString &change : {u"status = 'SHUNNED'"_s, u"status = 'OFFLINE_SOFT'"_s, u"weight = 0"_s}) {
+            Proxy proxy(u"(10, 'a')"_s);
+            QCOMPARE(proxy.trouble(shop(u"a"_s)), QString());
+            proxy.run(u"UPDATE runtime_mysql_servers SET "_s + change);
+            QVERIFY(proxy.trouble(shop(u"a"_s)).startsWith(u"a:3306 gets no traffic in hostgroup 10"));
         }
     }
 
@@ -283,7 +376,7 @@ private Q_SLOTS:
             QCOMPARE(proxy.loads, 0);
             QCOMPARE(proxy.deliver(shop(u"a"_s, true)), QString());
         }
-        QCOMPARE(Proxy(u"(10, 'pool')"_s).deliver(shop(u"a"_s)), u"10a"_s);
+        QVERIFY(Proxy(u"(10, 'pool')"_s).deliver(shop(u"a"_s)).contains(u"is not in this cluster"));
     }
 
     void theMonitorCannotMakeAWriterOfAnOldMaster()
