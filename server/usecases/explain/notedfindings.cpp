@@ -28,12 +28,16 @@ QJsonObject notedForm(const FindingView &view)
     QJsonArray args;
     for (const QString &arg : view.gate.reason.args)
         args << arg.left(kLongestNoted);
+    QJsonArray remedy;
+    for (const Phrase &phrase : view.gate.remedySaid)
+        remedy.append(QJsonArray::fromStringList(QStringList{phrase.code} + phrase.args));
     return {{u"host"_s, finding.key().host},
             {u"port"_s, finding.key().port},
             {u"code"_s, toString(finding.code)},
             {u"gate"_s, toString(view.gate.gate)},
             {u"why"_s, view.gate.why.left(kLongestNoted)},
             {u"remedy"_s, view.gate.remedy},
+            {u"remedySaid"_s, remedy},
             {u"reason"_s, view.gate.reason.code},
             {u"args"_s, args},
             {u"verdict"_s, toString(finding.evidence.verdict)},
@@ -62,6 +66,8 @@ FindingView notedView(const QJsonObject &object)
     view.gate.gate = byName(text(u"gate"_s), Gate::ShadowMode);
     view.gate.why = text(u"why"_s);
     view.gate.remedy = text(u"remedy"_s);
+    for (const QJsonValue phrase : object.value(u"remedySaid").toArray())
+        view.gate.remedySaid << Phrase{phrase[0].toString(), phrase.toVariant().toStringList().mid(1)};
     view.gate.reason = {text(u"reason"_s), object.value(u"args").toVariant().toStringList()};
     return view;
 }

@@ -149,8 +149,10 @@ private Q_SLOTS:
         view.finding.evidence.verdict = EvidenceVerdict::MasterDead;
         view.finding.evidence.why = u"all replicas say so"_s;
         view.gate = {Gate::FilteredOut, u"no filter names it"_s, u"add it"_s};
+        view.gate.remedySaid = say("start-replication"); // its price depends on that code
         for (int time = 0; time < 2; ++time)
             VERIFY_OK(notes.note(u"m:3306"_s, {view}, test::at(time)));
+        QVERIFY(notes.all()->value(key("m")).gate.remedySaid == view.gate.remedySaid);
         const FindingView read = notes.all().valueOr({}).value(key("m"));
         QCOMPARE(toString(read.finding.code), u"DeadMaster"_s);
         QVERIFY(read.finding.evidence.verdict == EvidenceVerdict::MasterDead);
