@@ -5,6 +5,7 @@
 #include "tests/support/handclock.h"
 #include "tests/support/memoryfleet.h"
 #include "tests/support/testmain.h"
+#include "tests/support/virtualtime.h"
 
 using namespace baton;
 using namespace baton::test;
@@ -105,7 +106,7 @@ private Q_SLOTS:
         QCOMPARE(proxy.notes.join(u'\n'),
                  u"haproxy does not hold traffic, so its clients may get errors: no response"_s);
         QVERIFY(!proxy.traffic->timeLeft());
-        QTest::qWait(500);
+        VirtualTime::pass(500ms);
         QVERIFY2(proxy.isHeld, "a proxy that is only late holds until the end");
         const StepOutcome released = proxy.traffic->release(proxy.master);
         QVERIFY(!released.status.ok() && released.text.endsWith(u"keeps trying to release it at haproxy: no response"));
