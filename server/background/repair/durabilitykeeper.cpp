@@ -524,6 +524,7 @@ Status DurabilityKeeper::changeReplica(Round &round, const DurabilityStep &step)
 {
     const QString change = step.action == DurabilityAction::EnableReplica ? u"replica on"_s : u"replica off"_s;
     const auto ranBefore = std::make_shared<std::atomic<bool>>(false);
+    round.silent.remove(step.replica); // it is back, and the next step must see this change
     Status done =
         withLock(round.jobs, step.replica,
                  [this, stored = round.stored, record = step.record, change, ranBefore](ServerJob &job) -> Status {
