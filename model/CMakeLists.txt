@@ -178,4 +178,16 @@ baton_joined(baton_assessment assessment
     assessment/serverrules.cpp
     assessment/strayservers.cpp
     assessment/wording.cpp)
-target_sources(baton_model PRIVATE ${assessment})
+baton_joined(baton_drains drains
+  SOURCES
+    drains/drain.cpp
+    drains/drainforecast.cpp
+    drains/drainorder.cpp
+    drains/drainreport.cpp
+    drains/drainround.cpp
+    drains/drainselection.cpp
+    drains/draintags.cpp
+    drains/undrainround.cpp
+    planning/failover/caughtup.cpp
+    topology/drainedservers.cpp)
+target_sources(baton_model PRIVATE ${assessment} ${drains})

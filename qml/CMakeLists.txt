@@ -35,6 +35,7 @@ set(files
   components/topology/ReturnedBanner.qml components/shell/SavedNote.qml components/dialogs/SessionsDialog.qml components/topology/ViewButton.qml
   components/plan/LossRow.qml components/plan/PlanTrial.qml
   components/shell/Notices.qml components/inspector/JobsPart.qml components/inspector/PoolsPart.qml components/shell/WindowButton.qml
+  components/dialogs/DrainDialog.qml components/inspector/DrainsPart.qml
   components/dialogs/AbortDialog.qml components/dialogs/BrakeDialog.qml components/dialogs/JobDialog.qml components/dialogs/PauseDialog.qml
   components/cluster/AdviceButton.qml components/cluster/NextStep.qml components/shell/VerdictBanner.qml components/plan/PlanAfterwards.qml
   components/topology/PlannedLinks.qml controls/BannerRow.qml components/shell/Banners.qml components/cluster/ClusterStatement.qml components/cluster/StatementLine.qml

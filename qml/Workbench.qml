@@ -73,6 +73,7 @@ FocusScope {
         }
     }
     DowntimeDialog {}
+    DrainDialog {}
     PromotionDialog {}
     TagsDialog {}
     MaintenanceDialog {}

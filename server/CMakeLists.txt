@@ -7,7 +7,7 @@ foreach(room core config store mysql discovery publishing ha steps plans recover
 endforeach()
 
 baton_add_library(baton_service
-  SOURCES service.cpp wiring/backgroundtasks.cpp wiring/repairparts.cpp wiring/configurationreader.cpp wiring/options.cpp wiring/reload.cpp wiring/services.cpp
+  SOURCES service.cpp wiring/backgroundtasks.cpp wiring/drainparts.cpp wiring/repairparts.cpp wiring/configurationreader.cpp wiring/options.cpp wiring/reload.cpp wiring/services.cpp
   LINK baton_agents baton_background baton_api baton_config)
 
 add_executable(baton main.cpp)

@@ -39,6 +39,16 @@ static int finished(int code, QTextStream &out, QTextStream &err)
     return code == baton::kExitDone ? baton::kExitFatal : code;
 }
 
+/// `baton COMMAND ...`, which finds the service as a verb does.
+static int runCommandOfClient(const baton::ClientWords &command, QTextStream &out, QTextStream &err)
+{
+    const baton::Result<QProcessEnvironment> environment = baton::verbs::environmentFor(command.config, command.api);
+    if (environment)
+        return baton::runClientWords(command, *environment, out, err);
+    err << environment.error().message << Qt::endl;
+    return baton::kExitFatal;
+}
+
 int main(int argc, char **argv)
 {
     const QCoreApplication app(argc, argv);
@@ -48,6 +58,8 @@ int main(int argc, char **argv)
     QTextStream out(&standardOutput), err(&standardError);
     const QStringList words = QCoreApplication::arguments();
     const bool wantsHelp = words.contains(u"-h") || words.contains(u"-help") || words.contains(u"--help");
+    if (const auto command = wantsHelp ? std::nullopt : baton::asClientWords(words.mid(1)))
+        return finished(runCommandOfClient(*command, out, err), out, err);
     const bool compares = words.value(1) == u"compare";
     if (compares
             ? !wantsHelp

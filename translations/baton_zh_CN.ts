@@ -540,6 +540,10 @@
     <context>
         <name>Commands</name>
         <message>
+            <source>Drain…</source>
+            <translation>排空…</translation>
+        </message>
+        <message>
             <source>Downtime…</source>
             <translation>维护窗口…</translation>
         </message>
@@ -842,6 +846,60 @@
         <message>
             <source>The cluster now</source>
             <translation>集群现状</translation>
+        </message>
+    </context>
+    <context>
+        <name>DrainDialog</name>
+        <message>
+            <source>Drain %1</source>
+            <translation>排空 %1</translation>
+        </message>
+        <message>
+            <source>Baton moves its clients and replicas away, and then says whether it is safe to switch off. It keeps replicating.</source>
+            <translation>Baton 会移走它的客户端和从库，然后说明能否安全关闭。它会继续复制。</translation>
+        </message>
+        <message>
+            <source>Owner</source>
+            <translation>负责人</translation>
+        </message>
+        <message>
+            <source>Reason</source>
+            <translation>原因</translation>
+        </message>
+        <message>
+            <source>Plan</source>
+            <translation>方案</translation>
+        </message>
+        <message>
+            <source>Nothing moves.</source>
+            <translation>无需移动。</translation>
+        </message>
+        <message>
+            <source>Undrain</source>
+            <translation>取消排空</translation>
+        </message>
+        <message>
+            <source>Drain</source>
+            <translation>排空</translation>
+        </message>
+    </context>
+    <context>
+        <name>DrainsPart</name>
+        <message>
+            <source>Drains</source>
+            <translation>排空</translation>
+        </message>
+        <message>
+            <source>not back in service yet</source>
+            <translation>尚未恢复服务</translation>
+        </message>
+        <message>
+            <source>safe to switch off</source>
+            <translation>可以安全关闭</translation>
+        </message>
+        <message>
+            <source>not safe to switch off</source>
+            <translation>不能安全关闭</translation>
         </message>
     </context>
     <context>

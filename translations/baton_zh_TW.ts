@@ -540,6 +540,10 @@
     <context>
         <name>Commands</name>
         <message>
+            <source>Drain…</source>
+            <translation>排空…</translation>
+        </message>
+        <message>
             <source>Downtime…</source>
             <translation>維護時段…</translation>
         </message>
@@ -842,6 +846,60 @@
         <message>
             <source>The cluster now</source>
             <translation>叢集現況</translation>
+        </message>
+    </context>
+    <context>
+        <name>DrainDialog</name>
+        <message>
+            <source>Drain %1</source>
+            <translation>排空 %1</translation>
+        </message>
+        <message>
+            <source>Baton moves its clients and replicas away, and then says whether it is safe to switch off. It keeps replicating.</source>
+            <translation>Baton 會移走它的用戶端和副本，然後說明能否安全關閉。它會繼續複寫。</translation>
+        </message>
+        <message>
+            <source>Owner</source>
+            <translation>負責人</translation>
+        </message>
+        <message>
+            <source>Reason</source>
+            <translation>原因</translation>
+        </message>
+        <message>
+            <source>Plan</source>
+            <translation>計畫</translation>
+        </message>
+        <message>
+            <source>Nothing moves.</source>
+            <translation>無需移動。</translation>
+        </message>
+        <message>
+            <source>Undrain</source>
+            <translation>取消排空</translation>
+        </message>
+        <message>
+            <source>Drain</source>
+            <translation>排空</translation>
+        </message>
+    </context>
+    <context>
+        <name>DrainsPart</name>
+        <message>
+            <source>Drains</source>
+            <translation>排空</translation>
+        </message>
+        <message>
+            <source>not back in service yet</source>
+            <translation>尚未恢復服務</translation>
+        </message>
+        <message>
+            <source>safe to switch off</source>
+            <translation>可以安全關閉</translation>
+        </message>
+        <message>
+            <source>not safe to switch off</source>
+            <translation>不能安全關閉</translation>
         </message>
     </context>
     <context>

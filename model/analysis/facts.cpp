@@ -8,6 +8,7 @@
 #include "model/durability/serverrecord.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/failover/restartingreplicas.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/fedmasters.h"
 #include "model/topology/fleetquestions.h"
 #include "model/topology/lineage.h"
@@ -279,7 +280,12 @@ void summarize(const QList<ServerPtr> &replicas, Facts &facts)
     facts.mariaDbGtidImmediateTopology = any && mariaDb;
     facts.binlogServerImmediateTopology = any && binlogServers;
     facts.countDistinctMajorVersionsLoggingReplicas = int(versions.size());
-    facts.allReplicasDowntimed = !replicas.isEmpty() && facts.countDowntimedReplicas == facts.countReplicas;
+    // A drain excuses a replica only while its source works.
+    const bool works = facts.lastCheckValid && !(facts.isMaster && facts.isReadOnly);
+    const auto isExcused = [works](const ServerPtr &one) {
+        return one->marks.downtime || (works && isExcusedByDrain(*one));
+    };
+    facts.allReplicasDowntimed = !replicas.isEmpty() && std::ranges::all_of(replicas, isExcused);
 }
 
 } // namespace

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/isolation.h"
 
+#include "model/topology/drainedservers.h"
+
 #include <QCryptographicHash>
 #include <QJsonObject>
 
@@ -65,7 +67,7 @@ QList<InstanceKey> lostWitnesses(const Cluster &cluster, const InstanceKey &mast
         const Observation &seen = replica->observation;
         const bool isSilent = seen.lastAnswered == kNever || now - seen.lastAnswered > kUnheardFor;
         const bool lacksMaster = replica->instance.replication.ioThread == ThreadState::Other;
-        if (!replica->marks.downtime && (isSilent || lacksMaster))
+        if (!replica->marks.downtime && !isExcusedByDrain(*replica) && (isSilent || lacksMaster))
             lost << replica->key();
     }
     return lost;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/api/changecommands.h"
 
+#include "model/api/operationrows.h"
+
 #include <QLatin1StringView>
 #include <algorithm>
 
@@ -67,7 +69,8 @@ const std::vector<ChangeCommand> &changeCommands()
          {OperationId::GracefulMasterTakeoverAuto, Answer::Recovery, {"/api/graceful-master-takeover-auto/:host/:port",
           "/api/graceful-master-takeover-auto/:host/:port/:designatedHost/:designatedPort", "/api/graceful-master-takeover-auto/:clusterHint",
           "/api/graceful-master-takeover-auto/:clusterHint/:designatedHost/:designatedPort"},
-          "The same to the best replica, or the one that is named; the old master replicates at once", Twice::IsTwice}, Printed::MasterAndBinlog},
+          "The same to the best replica, or the one that is named; the old master replicates at once", Twice::IsTwice, {kAllowUnprotectedQuery}},
+         Printed::MasterAndBinlog},
         {"recover", "", kRecovery, kOne, Destination::Optional, Scope::Neighbours,
          "Fail over a dead master, even if transactions are lost",
          "Promotes -d or the best replica. Refused while the master is reachable or has a connected replica.",

@@ -27,6 +27,9 @@ std::vector<CommandSection> commandRows() // NOLINT(readability-function-size): 
     static constexpr QueryParameter kSwitchBack{"switch-back", "1: end with a switchover to the original master"};
     static constexpr QueryParameter kExcept{"except", "servers to leave out, comma-separated: host:port, or master"};
     static constexpr QueryParameter kExpectVersion{"expect-version", "pause if a restarted server runs another one: 8.4 or 8.4.2"};
+    static constexpr QueryParameter kDrainServer{"server", "host:port; give this, host or data-center"};
+    static constexpr QueryParameter kDrainHost{"host", "a host's name"};
+    static constexpr QueryParameter kDrainSite{"data-center", "a data centre's name"};
     static constexpr QueryParameter kConfirmJob{"confirm", "hash of the plan that was seen: another one is refused"};
     return {
     {"Information", {
@@ -398,7 +401,7 @@ std::vector<CommandSection> commandRows() // NOLINT(readability-function-size): 
          {"rolling-restart/{c}/{d?}?at={T?}&window={W?}&switch-back={B?}&except={X?}&expect-version={V?}", Print::JobProgress},
          {{Id::RollingRestart, "", Write, Leader, {"/api/rolling-restart/:clusterHint",
            "/api/rolling-restart/:clusterHint/:designatedHost/:designatedPort"},
-           {kPlan, kConfirmJob, kRequestId, kAt, kWindow, kSwitchBack, kExcept, kExpectVersion}, Response, "Job",
+           {kPlan, kConfirmJob, kRequestId, kAt, kWindow, kSwitchBack, kExcept, kExpectVersion, kAllowUnprotectedQuery}, Response, "Job",
            "Start or schedule the restart of all servers of a cluster, one at a time"}}},
         {"schedule-switchover", "", StartsJob, "Schedule a switchover for the time -at",
          "The same as graceful-master-takeover-auto with -at.",
@@ -423,6 +426,15 @@ std::vector<CommandSection> commandRows() // NOLINT(readability-function-size): 
         {"abort-job", "cancel-job", Writes, "Cancel a scheduled job, or end a rolling restart when the current server is back", "",
          {InService, "-job"}, {"abort-job/{J}", Print::JobLines},
          {{Id::AbortJob, "", Write, Leader, {"/api/abort-job/:jobId"}, {}, Response, "Job", ""}}},
+        {"drains", "", Reads, "List the drains, and say whether each is safe", "baton drain and baton undrain begin and end them.",
+         {InService, ""}, {"v2/drains", Print::TextMembers},
+         {{Id::Drains, "", Read, Leader, {"/api/v2/drains"}, {}, Bare, "[Drain]", "The drains, and those that have ended within an hour"},
+          {Id::Drain, "drain", Write, Leader, {"/api/drain"},
+           {kPlan, kConfirmJob, kDrainServer, kDrainHost, kDrainSite, {"reason", "why"}, {"owner", "the user when not given"},
+            {"expect", "it warns when it has lasted longer; 1d when not given"}, {"parallel", "how many clusters move at once; 1 when not given"},
+            kAllowUnprotectedQuery}, Response, "Drain", "Prepare a server, a host or a data centre for being switched off"},
+          {Id::Undrain, "undrain", Write, Leader, {"/api/undrain"}, {kPlan, kDrainServer, kDrainHost, kDrainSite, {"owner", "the user when not given"}},
+           Response, "Drain", "End a drain"}}},
     }},
     {"Raft", {
         {"raft-leader", "", Reads, "The raft leader", "",

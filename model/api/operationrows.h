@@ -14,6 +14,9 @@ inline constexpr QueryParameter kRequestId{
     "id",
     "any text, another one for each change: asked again with it, the service changes nothing, and responds with what it did"};
 
+inline constexpr QueryParameter kAllowUnprotectedQuery{"allow-unprotected",
+                                                       "1: go on although a cluster loses its protection"};
+
 /// The commands under one heading of help.
 struct CommandSection {
     const char *title = "";

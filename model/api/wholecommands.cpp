@@ -10,6 +10,12 @@ namespace baton {
 
 using namespace Qt::StringLiterals;
 
+/// What is typed before a command of the client. A verb of the same name has other flags.
+static QString programFor(const QString &command)
+{
+    return !findCommand(command) ? QString() : findWord(command) ? u"orchestrator-client -c "_s : u"baton "_s;
+}
+
 QString withWholeCommands(QString text)
 {
     static const QRegularExpression verb(uR"((?<![\w-])(?<!-c )(rejoin|rebuild|explain) -i (\S++)(?! -))"_s);
@@ -17,7 +23,7 @@ QString withWholeCommands(QString text)
     static const QRegularExpression command(
         uR"((?<![\w-])(?<!-c )(?<!baton )([a-z]+(?:-[a-z]+)*) -(?:i|job|alias) )"_s);
     for (QRegularExpressionMatch found = command.match(text); found.hasMatch();) {
-        const QString program = findCommand(found.captured(1)) ? u"orchestrator-client -c "_s : QString();
+        const QString program = programFor(found.captured(1));
         const qsizetype next = found.capturedEnd() + program.size();
         found = command.match(text.insert(found.capturedStart(), program), next);
     }

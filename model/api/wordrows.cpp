@@ -19,7 +19,7 @@ std::vector<CommandSpec> wordRows() // NOLINT(readability-function-size): one ta
          "  Exit code 1 if there is a problem.\n"),
         word("explain", Reads, {Verb, "CLUSTER|SERVER", "evidence", "explain"}, "say what is wrong, and what to do next",
          "  Exit code 1 if there is a problem.\n"),
-        word("switchover", Writes, {Verb, "CLUSTER", "to", "graceful-master-takeover-auto"}, "make a replica the master, without losing a write",
+        word("switchover", Writes, {Verb, "CLUSTER", "to allow-unprotected", "graceful-master-takeover-auto"}, "make a replica the master, without losing a write",
          "  The old master becomes a replica. Example: baton switchover shop --to db2\n"),
         word("failover", Writes, {Verb, "CLUSTER", "to accept-loss", "recover"}, "replace a dead master",
          "  If rows may be lost or a second master is possible, it also needs --accept-loss.\n"),
@@ -27,7 +27,12 @@ std::vector<CommandSpec> wordRows() // NOLINT(readability-function-size): one ta
          "  It is refused if the server has transactions that the new master lacks.\n"),
         word("rebuild", Writes, {Verb, "SERVER", "from force", "rebuild"}, "replace a server's data with a copy, and rejoin it",
          "  Transactions that only this server has are deleted.\n"),
-        word("restart", StartsJob, {Verb, "CLUSTER", "to switch-back except expect-version at", "rolling-restart"}, "restart all servers, one at a time",
+        word("drain", StartsJob, {Verb, "[SERVER]", "host data-center reason expect parallel allow-unprotected", "drains"},
+         "make it safe to switch off a server, a host or a data centre",
+         "  Exit code 0 once that is safe, and 1 if something blocks. The drain stays in force until baton undrain.\n"),
+        word("undrain", StartsJob, {Verb, "[SERVER]", "host data-center", "drains"}, "end a drain",
+         "  It waits until the servers have caught up and serve again, and moves no master back.\n"),
+        word("restart", StartsJob, {Verb, "CLUSTER", "to switch-back except expect-version at allow-unprotected", "rolling-restart"}, "restart all servers, one at a time",
          "  The master is restarted last, after a switchover. Ctrl+C ends only the display of the progress.\n"),
         word("pause", Writes, {Verb, "CLUSTER", "reason duration", "pause-failover"}, "pause automatic failover",
          "  Without --duration, the pause lasts until baton resume.\n"),
@@ -52,9 +57,9 @@ std::vector<CommandSpec> wordRows() // NOLINT(readability-function-size): one ta
          "  -config FILE               the file to create or extend (the service's)\n"
          "  -yes                       make the changes without asking\n"
          "  Example: baton init -i db1:3306 -admin-user admin -alias shop\n"),
-        word("doctor", Reads, {TakesFlags, "[-i HOST:PORT]"}, "check what a failover would lose",
+        word("doctor", Reads, {TakesFlags, "[CLUSTER]"}, "check what a failover would lose",
          "  Checks what a cluster would lose in a failover, and prints the remedies. Read-only; needs no service or backend.\n"
-         "  baton doctor [-i HOST:PORT] [-config FILE] [-user NAME] [-password-file FILE] [-silence RULE,...] [-output json]\n"
+         "  baton doctor [CLUSTER | -i HOST:PORT] [-config FILE] [-user NAME] [-password-file FILE] [-silence RULE,...] [-output json]\n"
          "  Exit code 0 ok, 1 warning, 2 critical, 3 unknown. `baton doctor rules` lists the rules.\n"
          "  `baton doctor remedies`, with the same flags, prints one my.cnf fragment, the SQL and the restarts in their order.\n"),
         word("proxy", Acts, {TakesFlags, "KIND CLUSTER"}, "print the configuration for haproxy or proxysql",
@@ -64,12 +69,12 @@ std::vector<CommandSpec> wordRows() // NOLINT(readability-function-size): one ta
         word("http", Acts, {TakesFlags, ""}, "run the service",
          "  Runs the service: discovery, analysis, recovery, the HTTP API. Flags come before the word:\n"
          "  baton -config /etc/baton.conf.json http\n", "serve"),
-        word("report", Acts, {TakesFlags, "-alias CLUSTER"}, "describe a cluster for a bug report or a post-mortem",
+        word("report", Acts, {TakesFlags, "CLUSTER"}, "describe a cluster for a bug report or a post-mortem",
          "  Prints the topology, doctor's results, the recoveries and the settings as Markdown, without secrets.\n"
-         "  -alias CLUSTER, -i SERVER  a cluster with its latest 20 recoveries\n"
+         "  CLUSTER, or -i SERVER      a cluster with its latest 20 recoveries\n"
          "  -recovery ID               one recovery, by its ID or UID\n"
          "  -anonymize                 replace host names and IP addresses\n"
-         "  Example: baton report -alias shop > shop-report.txt\n"),
+         "  Example: baton report shop > shop-report.txt\n"),
         word("compare", Acts, {ReadsRest, "URL --api SHADOW"}, "compare a shadow with the running orchestrator",
          "  Lists where Baton sees the fleet differently from a running orchestrator. It only reads from orchestrator.\n"
          "  Exit code 0: no differences, or only intended ones; 1: differences; 2: an error.\n"

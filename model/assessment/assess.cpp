@@ -25,9 +25,10 @@ Wording rules::startAction(const Server &server)
 
 Wording rules::remedyAction(QString remedy, const Phrases &said)
 {
-    static const QRegularExpression command(uR"((?<![\w-])([a-z-]+ -(i|alias) [\w.:-]*\w( -d [\w.:-]*\w)?))"_s);
-    return remedy.isEmpty() ? Wording()
-                            : Wording{u"remedy", {remedy.replace(command, uR"(`orchestrator-client -c \1`)"_s)}, said};
+    static const QRegularExpression command(uR"((?<![\w-])([a-z-]+) -(?:i|alias) ([\w.:-]*\w( -d [\w.:-]*\w)?))"_s);
+    static const QRegularExpression destination(uR"((`baton \S+ \S+) -d )"_s);
+    remedy.replace(command, uR"(`baton \1 \2`)"_s).replace(destination, uR"(\1 --to )"_s);
+    return remedy.isEmpty() ? Wording() : Wording{u"remedy", {remedy}, said};
 }
 
 bool rules::mayLoseRows(const Plan &failover)
@@ -116,7 +117,7 @@ static QList<ClusterProblem> unsortedProblems(const Explanation &told, const Res
     QList<ClusterProblem> problems = recordedProblems(*told.cluster, known);
     for (const QString &route : told.wrongRoutes)
         problems.append({ClusterState::Warning, {u"wrong-route", {route}}, {}, {u"fix-and-wait"}});
-    problems << withCausesLinked(*told.cluster, found);
+    problems << withCausesLinked(*told.cluster, found) << told.drainProblems;
     if (!history.ok() && !found.namesBackend)
         problems.append({ClusterState::Warning, {u"record-unreadable", {history.error().message}}});
     return problems;

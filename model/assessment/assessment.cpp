@@ -59,14 +59,13 @@ QString toString(ClusterState state)
 
 QString shellLine(const AdvisedCommand &command)
 {
-    const bool isVerb = QStringList{u"failover"_s, u"rejoin"_s, u"rebuild"_s, u"resume"_s}.contains(command.name);
-    QStringList words{isVerb ? u"baton"_s : u"orchestrator-client -c"_s, command.name};
+    QStringList words{u"baton"_s, command.name};
     if (command.server.isValid())
-        words << (isVerb ? QString() : u"-i "_s) + shellWord(command.server.toString());
+        words << shellWord(command.server.toString());
     if (!command.cluster.isEmpty())
-        words << (isVerb ? QString() : u"-alias "_s) + shellWord(command.cluster);
+        words << shellWord(command.cluster);
     for (const auto &[name, value] : command.options.asKeyValueRange()) {
-        words << (isVerb ? u"--"_s : u"-"_s) + name;
+        words << (name.size() > 1 ? u"--"_s : u"-"_s) + name;
         if (!value.isEmpty())
             words << shellWord(value);
     }

@@ -188,6 +188,8 @@ void addProtection(const Explanation &told, const InstanceKey &master, Found &fo
         problem.action = {u"prepare", {toText(problem.action), shellWord(titleOf(*told.cluster))}};
     const bool needsReplica = protection.reason == u"alone" || protection.reason == u"no-replica"
         || protection.reason == u"replica-unreachable";
+    if (needsReplica)
+        problem.action = orUndrain(*told.cluster, problem.action);
     (needsReplica ? found.withoutReplicas : found.independent) << problem;
 }
 

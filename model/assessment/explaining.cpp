@@ -10,6 +10,7 @@
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/repair/repairneeds.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/fedmasters.h"
 
 #include <algorithm>
@@ -179,9 +180,11 @@ Explanation explainWithStrays(const ClusterPtr &cluster, const QList<ServerPtr> 
     if (told.server)
         addPreconditions(told, all);
     for (const ServerPtr &server : cluster->servers + strays) {
-        if (hasOwnDowntime(server->marks) || hostMatches(all.policy->problemIgnoreHosts, server->key()))
+        if (hasOwnDowntime(server->marks) || isExcusedByDrain(*server)
+            || hostMatches(all.policy->problemIgnoreHosts, server->key()))
             told.silenced << server->key();
     }
+    told.drainProblems = all.drainProblems.value(cluster->name);
     addOldMaster(told, master, *all.fleet, *all.policy);
     for (const ServerPtr &server : strays) {
         // Baton advises the host //none to an operator who gives an old master its replication account.

@@ -46,8 +46,8 @@ struct Explanation {
     QList<Stray> oldMasters{};   ///< the server itself, or those of the cluster
     QList<Stray> lostReplicas{}; ///< of the cluster
     QSet<InstanceKey>
-        silenced{};           ///< the cluster's servers in an operator's downtime, or in ProblemIgnoreHostnameFilters
-    bool lacksQuorum = false; ///< of this raft node
+        silenced{}; ///< the cluster's servers in an operator's downtime, drained, or in ProblemIgnoreHostnameFilters
+    bool lacksQuorum = false;       ///< of this raft node
     bool mayAwaitPromotion = false; ///< hooks are to promote, and no other tree has replaced this one
     bool isLedByOtherNode = false;
     qint64 reasonableLagSeconds = 0; ///< of the policy
@@ -61,7 +61,8 @@ struct Explanation {
     std::function<Status(const ChangeOrder &)> wouldAccept = [](const ChangeOrder &) { return Done{}; };
     /// Only for a master that is down: what an automatic failover would do if nothing blocked it.
     std::optional<Result<Plan>> failover{};
-    QList<Repair> repairs{}; ///< the server itself, or those that belong to the cluster
+    QList<Repair> repairs{};               ///< the server itself, or those that belong to the cluster
+    QList<ClusterProblem> drainProblems{}; ///< only for the cluster as a whole
 };
 
 /// What went wrong in a recovery that has succeeded.
@@ -96,6 +97,7 @@ struct FleetFacts {
     QHash<QString, Readiness> readiness{}; ///< by cluster name
     QHash<QString, QStringList>
         wrongRoutes{}; ///< by alias; a readiness has them too, but a replication group has no readiness
+    QHash<QString, QList<ClusterProblem>> drainProblems{}; ///< by cluster name; only the leader has them
 };
 
 /// As a healthy leader would see that fleet, without a memory of earlier probes. For previews and the console's demonstration.

@@ -4,6 +4,7 @@
 // The problems that come from the analysis, and the failures of a master that it has no finding for.
 #include "model/assessment/problemrules.h"
 #include "model/planning/singlemaster.h"
+#include "model/topology/drainedservers.h"
 
 #include <algorithm>
 
@@ -84,7 +85,7 @@ ClusterProblem noWriterProblem(const Cluster &cluster, const Finding &finding)
     return readOnlyMasterProblem(key);
 }
 
-ClusterProblem findingProblem(const FindingView &view)
+ClusterProblem findingProblem(const Cluster &cluster, const FindingView &view)
 {
     const Finding &finding = view.finding;
     const InstanceKey &key = finding.key(), &other = finding.facts.otherMaster;
@@ -94,6 +95,8 @@ ClusterProblem findingProblem(const FindingView &view)
         problem.what = {u"master-read-only", {key.toString()}};
     if (view.gate.gate == Gate::NotActionable)
         problem.action = remedyAction(view.gate.remedy, view.gate.remedySaid);
+    if (finding.code == AnalysisCode::LockedSemiSyncMaster)
+        problem.action = orUndrain(cluster, problem.action);
     if (finding.code == AnalysisCode::DeadMasterWithoutReplicas && problem.action.code.isEmpty())
         problem.action = {u"start-server", {key.toString()}};
     if (finding.code == AnalysisCode::WriteableReplica && finding.facts.writtenSince.isEmpty()
@@ -127,6 +130,17 @@ bool saysThatNoReplicaWorks(AnalysisCode code)
         || code == AnalysisCode::AllMasterReplicasNotReplicatingOrDead;
 }
 
+/// Whether it only says that servers are down or stopped which a drain has called safe to switch off.
+bool isOnlyOfDrainedServers(const Cluster &cluster, const Finding &finding)
+{
+    const ServerPtr server = cluster.find(finding.key());
+    const QList<ServerPtr> replicas = cluster.replicasOf(finding.key());
+    if (!server || replicas.isEmpty()
+        || !std::ranges::all_of(replicas, [](const ServerPtr &one) { return isExcusedByDrain(*one); }))
+        return false;
+    return server->observation.valid() ? finding.replicasDowntimed : isExcusedByDrain(*server) && !finding.actionable;
+}
+
 /// The analysis is silent about a master without replicas, and about ignored hosts.
 void addUnreportedFailure(const Explanation &told, const Server &master, Found &found)
 {
@@ -152,27 +166,39 @@ void addUnreportedFailure(const Explanation &told, const Server &master, Found &
             told.protection->policy == DurabilityPolicy::Strict && told.protection->reason != u"restored";
         const QString remedy =
             isStrict ? toText(say("start-acknowledging") + say("leave-strict")) : told.protection->remedy;
-        found.independent.prepend({ClusterState::Failed, {u"commits-wait"}, {key}, remedyAction(remedy)});
+        found.independent.prepend(
+            {ClusterState::Failed, {u"commits-wait"}, {key}, orUndrain(*told.cluster, remedyAction(remedy))});
     }
 }
 
 } // namespace
 
+Wording orUndrain(const Cluster &cluster, const Wording &action)
+{
+    for (const ServerPtr &replica : cluster.replicasOf(cluster.master()->key())) {
+        if (isInDrain(*replica))
+            return {u"undrain-replica", {replica->key().toString()}};
+    }
+    return action;
+}
+
 void addFindings(const Explanation &told, Found &found)
 {
     for (const FindingView &view : told.findings) {
         const Finding &finding = view.finding;
+        if (isOnlyOfDrainedServers(*told.cluster, finding))
+            continue;
         if (finding.code == AnalysisCode::NoProblem && finding.facts.nobodyWrites)
             found.independent << noWriterProblem(*told.cluster, finding);
         else if (finding.code == AnalysisCode::NoProblem)
             addStructure(told, finding, found);
         else if (saysThatNoReplicaWorks(finding.code) && !finding.facts.isReadOnly)
-            found.withoutReplicas << findingProblem(view);
+            found.withoutReplicas << findingProblem(*told.cluster, view);
         else if (saysThatNoReplicaWorks(finding.code) && finding.facts.nobodyWrites)
             found.independent << readOnlyMasterProblem(finding.key()); // the replicas have problems of their own
         else if (finding.code != AnalysisCode::FirstTierReplicaFailingToConnectToMaster
                  || told.server->observation.valid())
-            found.independent << findingProblem(view);
+            found.independent << findingProblem(*told.cluster, view);
     }
     if (const ServerPtr master = told.cluster->master(); master && (told.ofCluster || told.server == master))
         addUnreportedFailure(told, *master, found);

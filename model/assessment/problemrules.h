@@ -39,6 +39,8 @@ QString titleOf(const Cluster &cluster);
 Wording startAction(const Server &server);
 /// For the remedy of a blocker, which names its commands without the program.
 Wording remedyAction(QString remedy, const Phrases &said = {});
+/// For a master that lacks a replica to acknowledge: `action`, unless a drain keeps one from doing so.
+Wording orUndrain(const Cluster &cluster, const Wording &action);
 bool mayLoseRows(const Plan &failover);
 AdvisedCommand acknowledgeCommand(const Cluster &cluster);
 

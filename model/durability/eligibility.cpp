@@ -3,6 +3,7 @@
 #include "model/durability/eligibility.h"
 
 #include "model/gtid/transactions.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/stalledreplicas.h"
 
 namespace baton {
@@ -57,6 +58,8 @@ QString whyNoPolicy(const Cluster &cluster, const Server &master, const Policy &
 QString whyUnfit(const Server &replica, const Policy &policy)
 {
     const Instance &instance = replica.instance;
+    if (mayBeSwitchedOff(replica))
+        return u"it is drained"_s;
     if (instance.isBinlogServer() || !instance.logBin || !instance.logReplicaUpdates)
         return u"it does not write what it replicates to a binary log"_s;
     if (!instance.semiSync.available)
@@ -119,6 +122,9 @@ QList<ServerPtr> chooseAcknowledgers(QList<ServerPtr> replicas, const Server &ma
                                      const Policy &policy)
 {
     replicas.removeIf([&](const ServerPtr &replica) { return !mayAcknowledge(*replica, master, record, policy); });
+    const auto isDrained = [](const ServerPtr &replica) { return isInDrain(*replica); };
+    if (!std::ranges::all_of(replicas, isDrained))
+        replicas.removeIf(isDrained);
     const auto isLocal = [&master](const ServerPtr &replica) { return !isRemote(*replica, master); };
     if (record.acrossDataCenters && !std::ranges::all_of(replicas, isLocal))
         replicas.removeIf(isLocal);

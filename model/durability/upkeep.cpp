@@ -5,6 +5,7 @@
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
 #include "model/planning/claims.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/fleetquestions.h"
 #include "model/topology/skippedtransactions.h"
 
@@ -29,6 +30,7 @@ public:
         , m_replicas(view.cluster.replicasOf(view.master.key()))
     {
         m_replicas.removeIf([](const ServerPtr &replica) { return !replica->observation.valid(); });
+        m_mustGoAlone = isLastAcknowledgerLeaving();
     }
 
     DurabilityStep next() const
@@ -38,9 +40,10 @@ public:
         if (m_record.isRestored)
             return verifyRestored();
         DurabilityStep waiting;
-        for (const auto rule : {&Upkeep::followSettings, &Upkeep::noteDoubt, &Upkeep::endStall, &Upkeep::confirm,
-                                &Upkeep::addReplicas, &Upkeep::enableReplica, &Upkeep::switchOn, &Upkeep::noteMaster,
-                                &Upkeep::disableReplica, &Upkeep::disconnect, &Upkeep::lookAgain}) {
+        for (const auto rule :
+             {&Upkeep::followSettings, &Upkeep::noteDoubt, &Upkeep::goAloneBeforehand, &Upkeep::endStall,
+              &Upkeep::confirm, &Upkeep::addReplicas, &Upkeep::enableReplica, &Upkeep::switchOn, &Upkeep::noteMaster,
+              &Upkeep::disableReplica, &Upkeep::disconnect, &Upkeep::lookAgain}) {
             DurabilityStep step = (this->*rule)();
             if (step.action > Action::Look)
                 return step;
@@ -111,7 +114,24 @@ private:
 
     bool isWanted(const Server &replica) const
     {
-        return mayAcknowledge(replica, m_view.master, m_record, m_view.policy);
+        return mayAcknowledge(replica, m_view.master, m_record, m_view.policy)
+            && !(m_mustGoAlone && isLeaving(replica));
+    }
+
+    static bool isLeaving(const Server &replica)
+    {
+        return isInDrain(replica) || !claimHolder(replica, ClaimKind::Restart).isEmpty();
+    }
+
+    /// Whether all replicas that could acknowledge are about to be switched off, and an operator has accepted that.
+    bool isLastAcknowledgerLeaving() const
+    {
+        const auto isAccepted = [](const ServerPtr &one) { return allowsUnprotected(*one) && isLeaving(*one); };
+        const auto stays = [this](const ServerPtr &one) {
+            return !isLeaving(*one) && mayAcknowledge(*one, m_view.master, m_record, m_view.policy)
+                && (one->instance.replication.ioThread == ThreadState::Running || m_view.busy.contains(one->key()));
+        };
+        return !isStrict() && std::ranges::any_of(m_replicas, isAccepted) && std::ranges::none_of(m_replicas, stays);
     }
 
     /// Only replicas of the lowest rank that works acknowledge.
@@ -119,8 +139,8 @@ private:
     {
         if (!isWanted(replica))
             return kNoRank;
-        if (!claimHolder(replica, ClaimKind::Restart).isEmpty())
-            return kRestartingRank;
+        if (isLeaving(replica))
+            return kLeavingRank;
         const bool isLocal = m_record.acrossDataCenters && !isRemote(replica, m_view.master);
         // Such filters are often on all servers, so they must not leave the master without replicas.
         const bool isHealthy =
@@ -292,6 +312,12 @@ private:
         return {};
     }
 
+    /// Before the last replica stops acknowledging, so that no commit waits for it.
+    DurabilityStep goAloneBeforehand() const
+    {
+        return m_mustGoAlone && m_master.semiSync.masterEnabled ? goAlone() : DurabilityStep();
+    }
+
     /// A replica's read position moves only when an event is complete.
     bool isAnyReceiving() const
     {
@@ -433,7 +459,7 @@ private:
                 continue;
             // Priorities and data centres are unknown for a moment after Baton's start, which must not leave the master without replicas.
             const QString &place = replica->instance.dataCenter;
-            const bool isBarred = !whyUnfit(*replica, m_view.policy).isEmpty()
+            const bool isBarred = !whyUnfit(*replica, m_view.policy).isEmpty() || (m_mustGoAlone && isLeaving(*replica))
                 || (isStrict() && m_record.acrossDataCenters && !place.isEmpty() && place == m_master.dataCenter);
             if (isBarred || caughtUp < rankOf(*replica))
                 return {Action::DisableReplica,
@@ -471,7 +497,7 @@ private:
 
     static constexpr Duration kReleaseInterval = 3s;
     static constexpr int kLocalRank = 2;
-    static constexpr int kRestartingRank = 4; ///< a job is about to restart it, or has just done so
+    static constexpr int kLeavingRank = 4; ///< it is draining, or a job is about to restart it or has just done so
     static constexpr int kNoRank = 5;
 
     const DurabilityView &m_view;
@@ -479,6 +505,7 @@ private:
     const Instance &m_master;
     const QString m_name;
     QList<ServerPtr> m_replicas; ///< the reachable direct ones
+    bool m_mustGoAlone = false;
 };
 
 /// A policy begins only with a replica that can acknowledge, so that it does not stop the commits of a standalone server.

@@ -210,6 +210,7 @@ QJsonObject toJson(const Job &job)
         except << key.toString();
     json.insert(u"except", except);
     json.insert(u"exceptsMaster", job.order.exceptsMaster);
+    json.insert(u"allowsUnprotected", job.order.allowsUnprotected);
     json.insert(u"requestId", job.order.requestId);
     json.insert(u"requestText", job.order.requestText);
     json.insert(u"master", jobKeyText(job.plan.master));
@@ -240,7 +241,7 @@ Job jobFrom(const QJsonObject &json)
              jobKeyFrom(json[u"destination"]), json[u"switchesBack"].toBool(), jobTimeFrom(json[u"at"]),
              std::chrono::seconds(json[u"windowSeconds"].toInteger()), json[u"by"].toString(),
              json[u"requestId"].toString(), json[u"requestText"].toString(), except, json[u"exceptsMaster"].toBool(),
-             json[u"expectedVersion"].toString()},
+             json[u"expectedVersion"].toString(), json[u"allowsUnprotected"].toBool()},
             plan,
             enumFrom(kJobStates, json[u"state"], JobState::Dropped),
             enumFrom(kJobStops, json[u"stop"], JobStop::None),

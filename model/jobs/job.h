@@ -34,10 +34,11 @@ struct JobOrder {
     Wall at{};               ///< empty: now
     Duration window = 30min; ///< it may start this much after `at`
     QString by{}, requestId{};
-    QString requestText{};       ///< tells a repetition from another request with the same id
-    QList<InstanceKey> except{}; ///< servers that a rolling restart leaves out
-    bool exceptsMaster = false;  ///< whichever server that is when the job starts
-    QString expectedVersion{};   ///< after each restart: `8.4` or `8.4.2`
+    QString requestText{};          ///< tells a repetition from another request with the same id
+    QList<InstanceKey> except{};    ///< servers that a rolling restart leaves out
+    bool exceptsMaster = false;     ///< whichever server that is when the job starts
+    QString expectedVersion{};      ///< after each restart: `8.4` or `8.4.2`
+    bool allowsUnprotected = false; ///< under `lossless`, the master may commit alone meanwhile
     friend bool operator==(const JobOrder &, const JobOrder &) = default;
 };
 

@@ -7,6 +7,7 @@
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/drainedservers.h"
 
 #include <algorithm>
 
@@ -56,17 +57,20 @@ Status checkStartsReadOnly(const Server &server)
 }
 
 Status checkKeepsSemiSync(const FleetSnapshot &fleet, const Server &master, const InstanceKey &absent,
-                          const Policy &policy)
+                          const Policy &policy, bool mayCommitAlone)
 {
     const SemiSync &semiSync = master.instance.semiSync;
     const QList<ServerPtr> replicas = fleet.replicasOf(master.key());
     if (const DurabilityRecord *record = durabilityOf(master)) { // Baton lets another replica acknowledge first
         const auto canTakeOver = [&](const ServerPtr &one) {
-            return one->key() != absent && mayAcknowledge(*one, master, *record, policy);
+            return one->key() != absent && !isInDrain(*one) && mayAcknowledge(*one, master, *record, policy);
         };
-        if (std::ranges::any_of(replicas, canTakeOver))
+        const bool isLossless = record->policy == DurabilityPolicy::Lossless;
+        if (std::ranges::any_of(replicas, canTakeOver) || (isLossless && mayCommitAlone))
             return Done{};
-        return cannotPlan(u"last-acknowledger", u"while %1 restarts, no replica could acknowledge commits; add one"_s,
+        return cannotPlan(u"last-acknowledger",
+                          u"while %1 restarts, no replica could acknowledge commits; add one"_s
+                              + (isLossless ? u", or use baton restart --allow-unprotected"_s : QString()),
                           {absent.toString()});
     }
     const auto left = std::count_if(replicas.cbegin(), replicas.cend(), [&absent](const ServerPtr &one) {
@@ -86,7 +90,7 @@ bool keepsCandidate(const FleetSnapshot &fleet, const InstanceKey &master, const
 {
     const QList<Candidate> ranked = rankCandidates(clusterAround(fleet, master), master, policy);
     return std::any_of(ranked.cbegin(), ranked.cend(), [&absent](const Candidate &one) {
-        return one.eligible && one.server->key() != absent && !one.server->marks.downtime
+        return one.eligible && one.server->key() != absent && !one.server->marks.downtime && !isInDrain(*one.server)
             && one.server->instance.replication.sqlDelay == 0;
     });
 }
@@ -133,7 +137,10 @@ Result<JobPlan> withRestarts(const FleetSnapshot &fleet, const Cluster &cluster,
     for (const InstanceKey &key : std::as_const(plan.servers)) {
         if (key == plan.master)
             continue;
-        BATON_CHECK(checkKeepsSemiSync(fleet, *fleet.find(plan.master), key, rules.policy));
+        const Server &master = *fleet.servers.value(plan.master);
+        BATON_CHECK(checkKeepsSemiSync(fleet, master, key, rules.policy, order.allowsUnprotected));
+        if (!checkKeepsSemiSync(fleet, master, key, rules.policy, false))
+            plan.warnings << u"while a server restarts, the master commits alone, and the cluster is not protected"_s;
         plan.lacksCandidate = plan.lacksCandidate || !keepsCandidate(fleet, plan.master, key, rules.policy);
         plan.tasks << JobTask{key};
     }
@@ -160,6 +167,14 @@ Status checkReplicaIsHealthy(const Server &replica, const JobRules &rules)
     return Done{};
 }
 
+ChangeOrder switchoverOf(const JobOrder &order, const JobTask &task)
+{
+    return {.command = kSwitchAutoCommand.toString(),
+            .server = task.server,
+            .destination = task.newMaster,
+            .value = order.allowsUnprotected ? kAllowUnprotected.toString() : QString()};
+}
+
 Result<JobPlan> planJob(const FleetSnapshot &fleet, const JobOrder &order, const JobRules &rules)
 {
     const ClusterPtr cluster = fleet.findCluster(order.cluster);
@@ -175,9 +190,8 @@ Result<JobPlan> planJob(const FleetSnapshot &fleet, const JobOrder &order, const
                          u"without the master there is no switchover: leave out -d and -switch-back"_s};
         return withRestarts(fleet, *cluster, order, {master}, rules);
     }
-    BATON_TRY(
-        switchover,
-        planChange(fleet, {kSwitchAutoCommand.toString(), cluster->master()->key(), order.destination}, rules.policy));
+    BATON_TRY(switchover,
+              planChange(fleet, switchoverOf(order, {cluster->master()->key(), order.destination}), rules.policy));
     const InstanceKey master = switchover.oldMaster;
     const JobPlan only{master, {master, switchover.successor}, {{master, switchover.successor}}};
     if (order.kind == JobKind::Switchover)
@@ -208,7 +222,7 @@ Status checkMayRestart(const FleetSnapshot &fleet, const Job &job, const Instanc
     BATON_CHECK(checkAllHealthy(fleet, plan, followsSwitchover ? server : InstanceKey{}, rules));
     BATON_CHECK(checkIsSupported(*fleet.find(server), rules));
     BATON_CHECK(checkStartsReadOnly(*fleet.find(server)));
-    BATON_CHECK(checkKeepsSemiSync(fleet, *fleet.find(plan.master), server, rules.policy));
+    BATON_CHECK(checkKeepsSemiSync(fleet, *fleet.find(plan.master), server, rules.policy, job.order.allowsUnprotected));
     if (!plan.lacksCandidate && !keepsCandidate(fleet, plan.master, server, rules.policy))
         return cannotPlan(u"last-candidate", u"while %1 restarts, no replica could take over from the master"_s,
                           {server.toString()});

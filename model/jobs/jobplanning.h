@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/jobs/job.h"
+#include "model/planning/changes/changeorder.h"
 #include "model/topology/fleet.h"
 #include "model/topology/policy.h"
 
@@ -18,6 +19,8 @@ struct JobRules {
 
 /// The tasks of an order, or what is in the way. Pure, as is all that follows.
 Result<JobPlan> planJob(const FleetSnapshot &fleet, const JobOrder &order, const JobRules &rules);
+
+ChangeOrder switchoverOf(const JobOrder &order, const JobTask &task);
 
 /// Fails unless the replica responds, replicates and has no errant transactions.
 Status checkReplicaIsHealthy(const Server &replica, const JobRules &rules);

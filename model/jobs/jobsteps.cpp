@@ -8,6 +8,7 @@
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/drainedservers.h"
 
 namespace baton {
 
@@ -95,6 +96,8 @@ JobStep startIfDue(Job job, const JobView &view)
         job.status = plan.error().message;
     } else if (named && named->marks.downtime && named->marks.downtime->begin > job.created) {
         job.status = u"%1 has been put into downtime since the job was scheduled"_s.arg(named->key().toString());
+    } else if (named && isInDrain(*named)) {
+        job.status = u"%1 is drained"_s.arg(named->key().toString());
     } else if (plan->lacksCandidate && !job.plan.lacksCandidate) {
         job.status = u"while a server restarts, no replica could take over from the master"_s;
     } else {
@@ -143,9 +146,7 @@ JobStep beginTask(Job job, const JobView &view)
     job.plan.tasks[job.position()].began = view.now;
     if (!task.isSwitchover())
         return {entered(job, TaskPhase::Draining, view.now)};
-    return {entered(job, TaskPhase::Switching, view.now),
-            JobEffect::Switchover,
-            {kSwitchAutoCommand.toString(), task.server, task.newMaster}};
+    return {entered(job, TaskPhase::Switching, view.now), JobEffect::Switchover, switchoverOf(job.order, task)};
 }
 
 JobStep drainServer(const Job &job, const Server &server, const JobView &view)
@@ -166,6 +167,8 @@ QString whyRestartEndsProtection(const FleetSnapshot &fleet, const InstanceKey &
     const ServerPtr master = fleet.find(masterKey);
     if (!master || !durabilityOf(*master))
         return {};
+    if (durabilityOf(*master)->phase == DurabilityPhase::Alone)
+        return master->instance.semiSync.masterEnabled ? u"commits still wait for it"_s : QString();
     const LastCommit last = lastCommitOf(clusterAround(fleet, masterKey), *master);
     if (!last.discarded.isEmpty())
         return last.doubt;

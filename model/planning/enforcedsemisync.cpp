@@ -5,6 +5,7 @@
 #include "model/durability/serverrecord.h"
 #include "model/planning/plan/planwriter.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/drainedservers.h"
 
 #include <algorithm>
 
@@ -47,7 +48,8 @@ bool isEnforcedOn(const FleetSnapshot &fleet, const ServerPtr &server)
         return fleet.find(key) && durabilityOf(*fleet.find(key));
     };
     return server && server->instance.semiSync.priority > 0 && server->instance.semiSync.available
-        && !server->instance.isMultiSource() && std::ranges::none_of(mastersAbove(fleet, server->key()), hasPolicy);
+        && !isInDrain(*server) && !server->instance.isMultiSource()
+        && std::ranges::none_of(mastersAbove(fleet, server->key()), hasPolicy);
 }
 
 /// The replicas of `source` that have semi-sync enabled, and run once the plan has ended.

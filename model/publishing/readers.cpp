@@ -3,6 +3,7 @@
 #include "model/publishing/readers.h"
 
 #include "model/publishing/notices.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/replicationfilters.h"
 
 #include <algorithm>
@@ -21,9 +22,9 @@ static bool lacksFilteredData(const Cluster &cluster, const Server &server)
     return false;
 }
 
-static bool isExcludedFromReads(const Cluster &cluster, const Server &server, const ReaderRules &rules)
+bool isExcludedFromReads(const Cluster &cluster, const Server &server, const ReaderRules &rules)
 {
-    return lacksFilteredData(cluster, server) || server.marks.downtime
+    return lacksFilteredData(cluster, server) || server.marks.downtime || isInDrain(server)
         || server.marks.tags.contains(kDrainedTag.toString())
         || server.instance.replication.sqlDelay > rules.mostLagSeconds || server.instance.isBinlogServer();
 }

@@ -17,6 +17,9 @@ struct ReaderRules {
     bool fallsBackToMaster = true; ///< otherwise the best replica is kept
 };
 
+/// Whether it is no reader however healthy it is.
+bool isExcludedFromReads(const Cluster &cluster, const Server &server, const ReaderRules &rules);
+
 /// Chooses the servers of one cluster that applications read from. A replica leaves and returns after the same delays as for
 /// `replica.lost`, but at once when an operator takes it out or puts it back.
 class ReaderChoice
@@ -29,7 +32,7 @@ public:
 
 private:
     struct Condition {
-        bool isExcluded = false; ///< by downtime, the tag, filters or a delay
+        bool isExcluded = false; ///< by downtime, a drain, the tag, filters or a delay
         bool isHealthy = false;
         Mono since = kNever;
     };

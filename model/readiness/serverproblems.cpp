@@ -3,6 +3,7 @@
 #include "model/readiness/serverproblems.h"
 
 #include "model/durability/eligibility.h"
+#include "model/planning/failover/caughtup.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/topology/readonlyrights.h"
 
@@ -14,41 +15,25 @@ namespace {
 
 using Problems = QList<ServerProblem>;
 
-bool isUpToDate(const Server &replica, const Policy &policy)
-{
-    const Instance &instance = replica.instance;
-    return replica.observation.valid() && instance.isReplicating() && instance.replication.sqlDelay == 0
-        && instance.lagSeconds.value_or(0) <= policy.reasonableLagSeconds;
-}
-
 /// Whether a server refuses new logins. Baton's open connections do not show that.
 bool refusesLogins(const Server &server, const Rehearsal &rehearsal)
 {
     return !rehearsal.servers.value(server.key()).refusal.isEmpty();
 }
 
-/// The cluster as a failover would find it: the master is dead, and replicas that refuse new logins cannot be reached. Servers were probed
-/// at different moments, so a replica whose receiver runs is taken to have received everything, and one that keeps up to have applied it.
+/// The cluster as a failover would find it: the master is dead, and replicas that refuse new logins cannot be reached.
 Cluster withoutMaster(const Cluster &cluster, const ServerPtr &master, const Policy &policy, const Rehearsal &rehearsal)
 {
     Cluster view = cluster;
     for (ServerPtr &server : view.servers) {
+        const bool isReplica = server->instance.replication.master == master->key();
+        if (server != master && !(isReplica && refusesLogins(*server, rehearsal)))
+            continue;
         Server changed = *server;
-        Replication &link = changed.instance.replication;
-        if (server == master || (link.master == master->key() && refusesLogins(*server, rehearsal))) {
-            changed.observation.contact = Contact::Unreachable;
-        } else if (link.master == master->key() && server->observation.valid() && link.ioThread == ThreadState::Running
-                   && !server->instance.isStalled()) {
-            link.retrievedGtid = master->instance.gtidExecuted;
-            link.read = master->instance.binlog;
-            if (isUpToDate(*server, policy)) {
-                changed.instance.gtidExecuted = master->instance.gtidExecuted;
-                link.executed = master->instance.binlog;
-            }
-        }
+        changed.observation.contact = Contact::Unreachable;
         server = std::make_shared<const Server>(std::move(changed));
     }
-    return view;
+    return withCaughtUpReplicas(view, *master, policy);
 }
 
 /// Whether at least one replica could testify that the master is dead.

@@ -110,6 +110,7 @@ Column {
             onClicked: Navigation.dialog = "pause"
         }
     }
+    DrainsPart { width: parent.width; concerns: one => one.cluster === Session.aliasOf(view.cluster) }
     JobsPart { width: parent.width; jobs: JobsModel { subject: view.cluster; active: view.isWatched } }
     CurvesPart { width: parent.width; curves: history; measure: "lagSeconds"; title: qsTr("Lag over time") }
     CheckupPart { width: parent.width; checks: view.readiness?.checks ?? [] }

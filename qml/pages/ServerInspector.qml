@@ -81,6 +81,7 @@ Column {
         ActRow { width: parent.width; server: server; verbs: ["start-replica", "skip-query"] }
     }
     ServerMarksList { width: parent.width; server: server }
+    DrainsPart { width: parent.width; concerns: one => Array.from(one.servers).includes(server.key) }
     LagPart { width: parent.width; server: server; curves: history }
     FindingPart { width: parent.width; server: server }
     WitnessPart { width: parent.width; witnesses: server.witnesses }

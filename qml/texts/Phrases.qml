@@ -13,7 +13,7 @@ QtObject {
     function brief(words) { return words.replace(/\b\d{15,}:([0-9a-f]{6})[0-9a-f]{58}\b/g, "$1…") }
     /// A line of a recovery's log. That of a step has the form `kind server: result (duration)`.
     function logged(line) {
-        const step = /^([a-z-]+(?: \S+)?): (.*) (\([^()]*\))$/.exec(line)
+        const step = /^((?:apply relay log|[a-z-]+)(?: \S+)?): (.*) (\([^()]*\))$/.exec(line)
         return step === null ? said(line) : step[1] + ": " + said(step[2]) + " " + step[3]
     }
     function of(phrases, english) {

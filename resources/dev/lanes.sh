@@ -11,7 +11,7 @@ lanes_default="$lanes_quick core-mariadb core-mysql97 core-console"
 # These build Baton themselves, on another platform.
 lanes_elsewhere="debian13 arm64 docker kubernetes"
 # The core-* lanes are subsets of these.
-lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 system-mariadb105 chaos year simulation checker raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web manual unit-asan unit-tsan fuzz install production image $lanes_elsewhere"
+lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 system-mariadb105 chaos year simulation drains checker raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web manual unit-asan unit-tsan fuzz install production image $lanes_elsewhere"
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
@@ -101,7 +101,7 @@ prepare_lanes() {
   case " $1 " in *' packages '* | *' install '* | *' production '*) groups+=(package) ;; esac
   case " $1 " in *' chaos '*) groups+=(pointing) ;; esac
   case " $1 " in *' system-asan '* | *' system-mariadb '*) groups+=(backup) ;; esac
-  case " $1 " in *' publishing '*) groups+=(paging) ;; esac
+  case " $1 " in *' publishing '*) groups+=(paging ansible) ;; esac
   case " $1 " in *' system-mysql56 '*) groups+=(npm) ;; esac
   case " $1 " in *'asan '* | *'tsan '* | *' fuzz '*) (need "${groups[@]}" clang) && return ;; esac
   need "${groups[@]}"
@@ -304,6 +304,12 @@ lane_year() {
   fi
   passed=$((passed + before)) skipped=$((skipped + left_out))
 }
+
+drain_large_fleet() {
+  BATON_DRAIN_CLUSTERS=100 BATON_TEST_CLASS=TstDrainedFleet QTEST_FUNCTION_TIMEOUT=7200000 "$(bin_of dev)/tst_unit_service" \
+    | sed -E 's/^Totals: ([0-9]+ passed, [0-9]+ failed).*/\1/; /^\*\*\*/d'
+}
+lane_drains() { counted drain_large_fleet; }
 
 lane_simulation() {
   counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -u -m year.inmemory --seed 1 --acts 100000 \

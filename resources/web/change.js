@@ -39,7 +39,7 @@ export class Change {
     this.isBusy = false;
     /** @type {Destination[]} */
     this.destinations = [];
-    /** @type {Plan | Job | undefined} */
+    /** @type {Plan | Job | Drain | undefined} */
     this.preview = undefined;
     /** @type {PlanRun | undefined} */
     this.run = undefined;
@@ -48,6 +48,8 @@ export class Change {
     /** @type {string[]} The UIDs of earlier runs of the same plan. */
     this.earlier = [];
     this.requestId = '';
+    /** The fields below a preview, as a query. */
+    this.terms = '';
   }
 
   get operation() {
@@ -97,7 +99,7 @@ export class Change {
     return this.send(path('v2/plan', this.preview?.hash ?? '')).then(reply => reply.value, () => []);
   }
 
-  /** @param {Plan | Job} preview */
+  /** @param {Plan | Job | Drain} preview */
   async show(preview, message = '') {
     Object.assign(this, { preview, run: undefined, requestId: newRequestId() });
     this.earlier = (await this.runs()).map(run => run.uid);
@@ -120,6 +122,7 @@ export class Change {
     if (this.phase === 'ready' && this.nameToType && values.name?.trim() !== this.nameToType) {
       return this.enter('ready', t('Type %1 to confirm.', this.nameToType));
     }
+    if (this.phase === 'ready') this.terms = (this.operation.fields ?? []).map(({ name }) => `&${name}=${encodeURIComponent(values[name] ?? '')}`).join('');
     this.isBusy = true;
     await (this.phase === 'form' ? this.submit(values) : this.carryOut());
     this.isBusy = false;
@@ -143,9 +146,9 @@ export class Change {
   async carryOut() {
     this.enter('running');
     try {
-      const { message = '', reason } = await this.send(requestOf(this.action, `confirm=${this.preview?.hash}&id=${this.requestId}`), 'POST');
+      const { message = '', reason } = await this.send(requestOf(this.action, `confirm=${this.preview?.hash}&id=${this.requestId}${this.terms}`), 'POST');
       this.hasProblems = Boolean(reason?.args.length);
-      if (this.operation.preview === 'job') return this.enter('closed');
+      if (this.operation.preview !== 'plan') return this.enter('closed');
       await Promise.all([this.follow(), this.findUndo()]);
       this.enter('done', message);
     } catch (error) {

@@ -3,6 +3,7 @@
 // Markup of the dialog, in each phase of a change.
 import { moveTo } from './change.js';
 import { h } from './dom.js';
+import { drainPreview } from './drains.js';
 import { affectedBy } from './fleet.js';
 import { address, clusterTitle } from './health.js';
 import { serviceText, t, wordingText } from './i18n.js';
@@ -45,6 +46,7 @@ const afterwardsView = ({ problems, protection }) => h('div.afterwards', [
 function previewView({ preview, run, phase }, present) {
   if (!preview) return [];
   if ('tasks' in preview) return [...jobPreview(preview), present];
+  if ('clusters' in preview) return [...drainPreview(preview), present];
   const steps = planSteps(run?.plan ?? preview, run?.steps ?? []);
   if (phase !== 'ready') return [...phase === 'done' ? planNotices({ ...run?.plan ?? preview, warnings: [] }) : [], steps];
   return [...planOutcome(preview), preview.afterwards && afterwardsView(preview.afterwards), h('details', [h('summary', t('Steps')), steps])];
@@ -83,6 +85,7 @@ export function changeView(change, user, mayAct, states = []) {
   return h('form', [
     h('div.title', [h('h2', operation.title, { tabindex: '-1' }), h('span.muted', change.action.subject)]),
     h('div.body', bodyOf(change, user, states)),
+    phase === 'ready' && operation.fields && h('div.body', operation.fields.map(field => fieldView(field, user))),
     phase === 'ready' && change.preview?.danger && h('strong', wordingText(change.preview.danger)),
     phase === 'ready' && nameToType && fieldView({ name: 'name', label: t('Type %1 to confirm.', nameToType) }, user),
     h('div', [resultOf(change), awaitsConfirmation && !mayAct && notice('critical', t('The data are stale, so nothing can be changed.'))], { role: 'alert' }),

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The views of the present: all clusters, problems, one cluster, its pools, search.
 import { h } from './dom.js';
+import { drainsSection } from './drains.js';
 import { oldMasters } from './fleet.js';
 import { address, clusterTitle } from './health.js';
 import { durationText, t, wordingText } from './i18n.js';
@@ -125,6 +126,7 @@ export function clusterView(context, { states, complete, failed }) {
         problems && h('div.problems', section(t('Problems'), problems)),
         selected && section(address(selected), serverDetails(context, selected, info)),
         unacknowledged(context, one => [one.AnalysisEntry.AnalyzedInstanceKey, one.SuccessorKey].some(key => key && members.has(address(key))), info),
+        drainsSection(context, title),
         lagSection(context, name),
         jobsSection(context, name),
         state && doctorView(context, state),

@@ -35,6 +35,13 @@ const acknowledging = scope => ({
   path: ({ target }, values) => path(`ack-recovery/${scope}`, ...target) + query(values),
 });
 
+/** @param {(target: Action['target']) => Record<string, string>} selection @returns {Operation} */
+const undraining = selection => ({
+  title: t('Undrain'),
+  note: t('Its servers will serve again once they have caught up. No master moves back.'),
+  path: ({ target }) => `undrain${query(selection(target))}`,
+});
+
 /**
  * By kind, which is also the endpoint unless there is a `path`.
  * @type {Record<string, () => Operation>}
@@ -82,6 +89,13 @@ const OPERATIONS = {
     path: ({ kind, target }, values) => path(kind, ...target, values.owner, values.reason, values.duration),
   }),
   'end-downtime': () => ({ title: t('End downtime'), note: t('Baton reports the problems of this server again, and its downtime no longer blocks a failover.') }),
+  // The hash of the preview limits allow-unprotected to the clusters that it names.
+  'drain': () => ({
+    title: t('Drain'), preview: 'drain', fields: [reason(), owner()],
+    path: ({ target }) => `drain${query({ 'server': target.join(':'), 'allow-unprotected': '1' })}`,
+  }),
+  'undrain': () => undraining(target => ({ server: target.join(':') })),
+  'end-drain': () => undraining(([kind, name]) => ({ [kind]: String(name) })),
   'begin-maintenance': () => ({
     title: t('Begin maintenance'),
     note: t('This locks the server against other operations for ten minutes.'),
@@ -145,9 +159,9 @@ export function advisedAction({ name, server, cluster: alias, options }, problem
 
 /**
  * The kinds that a server's menu lists.
- * @param {Instance} server @param {boolean} inMaintenance @param {Instance} [source]
+ * @param {Instance} server @param {Duties} duties @param {Instance} [source]
  */
-export function menuOf(server, inMaintenance, source) {
+export function menuOf(server, { isLocked, isDrained }, source) {
   const threads = [server.ReplicationIOThreadState, server.ReplicationSQLThreadState];
   const asReplica = ['move', 'switchover-to', threads.some(one => one !== THREAD.running) && 'start-replica',
     threads.some(one => one > THREAD.stopped) && 'stop-replica', hasSqlError(server) && 'skip-query',
@@ -159,14 +173,15 @@ export function menuOf(server, inMaintenance, source) {
     server.Replicas.length > 0 && 'move-replicas',
     server.ReadOnly ? 'set-writeable' : 'set-read-only',
     server.IsDowntimed ? 'end-downtime' : 'begin-downtime',
-    inMaintenance ? 'end-maintenance' : 'begin-maintenance',
+    isDrained ? 'undrain' : 'drain',
+    isLocked ? 'end-maintenance' : 'begin-maintenance',
     'register-candidate',
     'forget',
     !isLost(server) && (isReplica(server) ? 'force-master-takeover' : 'force-master-failover'),
   ].flatMap(kind => kind || []);
 }
 
-/** @param {Instance} server @param {Cluster} cluster @param {boolean} inMaintenance @param {Instance} [source] @returns {Action} */
-export const menuAction = (server, cluster, inMaintenance, source) => ({
-  ...serverAction('menu', server.Key, cluster), kinds: menuOf(server, inMaintenance, source),
+/** @param {Instance} server @param {Cluster} cluster @param {Duties} duties @param {Instance} [source] @returns {Action} */
+export const menuAction = (server, cluster, duties, source) => ({
+  ...serverAction('menu', server.Key, cluster), kinds: menuOf(server, duties, source),
 });

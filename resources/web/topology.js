@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Markup of a cluster's tree. A card keeps its size whatever happens to its server; the list of problems has the details.
 import { h } from './dom.js';
+import { drainedServers } from './drains.js';
 import { THREAD, address, isCurrent, isLost, isReplica, serverVerdict } from './health.js';
 import { durationText, serviceText, t } from './i18n.js';
 import { menuAction, operationOf, serverAction } from './operations.js';
@@ -44,13 +45,14 @@ const chip = (kind, text, title = text) => h(`span.chip.${kind}`, text, { title 
 
 /**
  * The most important first.
- * @param {Instance} server @param {{acknowledges: boolean, isReader: boolean, isLocked: boolean}} duties @returns {Child[]}
+ * @param {Instance} server @param {Duties} duties @returns {Child[]}
  */
 const chipsOf = (server, duties) => [
   isCurrent(server) && (isMaster(server) || !server.ReadOnly) && chip(isMaster(server) === server.ReadOnly ? 'warning' : 'plain', accessText(server)),
   server.DataCenter && chip('place', server.DataCenter, `${t('Data centre')}: ${server.DataCenter}`),
   duties.acknowledges && chip('info', t('acknowledges'), t('The replica acknowledges commits by semi-sync.')),
   duties.isReader && chip('plain', t('reader'), t('Baton publishes the server as a reader.')),
+  duties.isDrained && chip('info', t('drained')),
   duties.isLocked && chip('warning', t('In maintenance')),
   server.SQLDelay > 0 && chip('plain', t('Delay: %1', durationText(server.SQLDelay * 1_000))),
   server.PromotionRule !== 'neutral' && chip('plain', server.PromotionRule, `${t('Promotion rule')}: ${server.PromotionRule}`),
@@ -72,6 +74,7 @@ function dropHints({ read, dragged }) {
 /** @param {Context} context @param {Cluster} cluster @param {Instance[]} servers @param {boolean} fresh @param {ClusterState} [state] */
 export function topology(context, cluster, servers, fresh, state) {
   const locked = new Set(/** @type {{Key: Key}[]} */ (context.read('maintenance').value ?? []).map(lock => address(lock.Key)));
+  const drained = drainedServers(context);
   const readers = new Set(/** @type {{readers?: PlanKey[]}[]} */ (context.read('v2/masters').value?.masters ?? [])
     .flatMap(one => one.readers ?? []).map(key => `${key.host}:${key.port}`));
   const hints = dropHints(context);
@@ -81,7 +84,9 @@ export function topology(context, cluster, servers, fresh, state) {
   function card(branch) {
     const { server, name, parent } = branch;
     const judged = serverVerdict(server, fresh, state?.problems);
-    const duties = { acknowledges: acknowledges(branch, state?.readiness ?? []), isReader: readers.has(name), isLocked: locked.has(name) };
+    const duties = {
+      acknowledges: acknowledges(branch, state?.readiness ?? []), isReader: readers.has(name), isLocked: locked.has(name), isDrained: drained.has(name),
+    };
     const isDetached = state?.detached.some(one => one.server === name);
     return h(`div.card.${judged.level}${isMaster(server) && !isDetached ? '.master' : ''}`, [
       h('div.head', [
@@ -90,7 +95,7 @@ export function topology(context, cluster, servers, fresh, state) {
         lagText(server) && h('span.lag', t('Lag: %1', lagText(server) || '')),
       ], { title: name }),
       h('div.chips', [judged.level !== 'ok' && badge(judged), ...chipsOf(server, duties)]),
-      actionButton(context, menuAction(server, cluster, duties.isLocked, parent?.server), '⋯',
+      actionButton(context, menuAction(server, cluster, duties, parent?.server), '⋯',
         { 'class': 'menu', 'aria-label': t('Operations on %1', name), 'aria-haspopup': 'dialog' }),
       hints.get(name),
     ], context.mayAct ? { 'data-move': JSON.stringify(serverAction('move', server.Key, cluster)) } : {});

@@ -76,6 +76,11 @@ interface Job {
   hash: string; warnings: string[]; lacksCandidate: boolean; leftUndone?: string[]; hookOutput: string;
   tasks: { server: string; newMaster: string; ended: string }[]; danger?: Danger | null;
 }
+interface Drain {
+  kind: string; name: string; owner: string; reason: string; state: string; isInForce: boolean; why: Wording | null;
+  clusters: { cluster: string; servers: string[]; why: Wording | null; changes: Wording[]; notes: Wording[] }[];
+  hash: string; danger?: Danger | null;
+}
 interface Caller { user: string; mayWrite: boolean; node: { failedMembers?: { name: string }[] } }
 interface NodeHealth { Hostname: string; IsActiveNode: boolean; ActiveNode: { Hostname: string } | null; RaftLeader: string }
 
@@ -92,10 +97,11 @@ interface Route { view: string; args: Record<string, string> }
 interface Action {
   kind: string; subject: string; target: (string | number)[]; cluster?: Cluster; kinds?: string[]; onto?: string;
 }
+interface Duties { acknowledges?: boolean; isReader?: boolean; isLocked: boolean; isDrained: boolean }
 interface Field { name: string; label: string; value?: string; options?: [string, string][] }
 interface Operation {
   title: string; note?: string; fields?: Field[]; path?: (action: Action, values: Record<string, string>) => string;
-  preview?: 'plan' | 'job'; isDangerous?: boolean; opposite?: string;
+  preview?: 'plan' | 'job' | 'drain'; isDangerous?: boolean; opposite?: string;
   /** The user picks one of the service's destinations, which are asked for with this query. */
   destinations?: string;
 }

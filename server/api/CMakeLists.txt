@@ -19,6 +19,7 @@ baton_add_library(baton_api
     handlers/handlers_acknowledgement.cpp handlers/handlers_groups.cpp handlers/handlers_instance.cpp handlers/handlers_marks.cpp handlers/markhandling.cpp
     handlers/handlers_insight.cpp
     handlers/handlers_jobs.cpp
+    handlers/handlers_drains.cpp
     handlers/handlers_pauses.cpp
     handlers/handlers_node.cpp
     handlers/handlers_metrics.cpp

@@ -53,7 +53,7 @@ struct HttpService::Parts {
              {bindMarkHandlers, bindGroupMarkHandlers, bindAcknowledgementHandlers, bindChangeHandlers,
               bindClusterHandlers, bindInstanceHandlers, bindRecoveryHandlers, bindInsightHandlers, bindNodeHandlers,
               bindRaftHandlers, bindReplicationHandlers, bindRecordHandlers, bindServiceHandlers, bindMetricsHandlers,
-              bindWebHandlers, bindJobHandlers, bindPauseHandlers})
+              bindWebHandlers, bindJobHandlers, bindDrainHandlers, bindPauseHandlers})
             bind(api, parts);
     }
 

@@ -24,6 +24,7 @@
 
 namespace baton {
 
+class DrainBook;
 class JobBook;
 class Leadership;
 class Marking;
@@ -76,6 +77,7 @@ struct HttpPorts {
     std::function<std::optional<bool>(const QString &cluster, const InstanceKey &)> isReader{};
     JobBook *jobs = nullptr;
     std::function<bool(const InstanceKey &master)> endPolicy{}; ///< see DurabilityKeeper::endPolicy(); blocks
+    DrainBook *drains = nullptr;
 };
 
 /// The HTTP API and the feed on one port. Lives in the main thread and never blocks it; stops when destroyed.

@@ -43,4 +43,5 @@ baton_add_library(baton_background
     housekeeping/factrecording.cpp
     housekeeping/historyimport.cpp
     checks/assessmentkeeper.cpp
+    jobs/drainrunner.cpp
   LINK baton_ha baton_recovery baton_usecases)

@@ -18,14 +18,16 @@ class WatchedFleet final : public FleetView, public Discovery
 public:
     /// Tells other nodes of a server that was discovered and stored; on the store's thread.
     using Share = std::function<Status(const InstanceKey &)>;
+    using DrainProblems = std::function<QHash<QString, QList<ClusterProblem>>()>;
     WatchedFleet(Watch &watch, const FailureMonitor &monitor, const ReadinessKeeper &readiness,
-                 const AssessmentKeeper &assessments, const PublishingView &publisher, WriteBehind &store,
-                 InstanceTable &instances, Share share = {})
+                 const AssessmentKeeper &assessments, const PublishingView &publisher, DrainProblems drainProblems,
+                 WriteBehind &store, InstanceTable &instances, Share share = {})
         : m_watch(watch)
         , m_monitor(monitor)
         , m_readiness(readiness)
         , m_assessments(assessments)
         , m_publisher(publisher)
+        , m_drainProblems(std::move(drainProblems))
         , m_store(store)
         , m_instances(instances)
         , m_share(std::move(share))
@@ -36,6 +38,7 @@ public:
     QList<Readiness> readiness() const override { return m_readiness.all(); }
     QList<Assessment> assessments() const override { return m_assessments.all(); }
     QList<DestinationState> destinations() const override { return m_publisher.publishing().destinations; }
+    QHash<QString, QList<ClusterProblem>> drainProblems() const override { return m_drainProblems(); }
     void discover(const InstanceKey &key, std::function<void(Result<ServerPtr>)> done) override
     {
         m_watch.discover(key, [this, done = std::move(done)](const Result<ServerPtr> &found) { keep(found, done); });
@@ -50,6 +53,7 @@ private:
     const ReadinessKeeper &m_readiness;
     const AssessmentKeeper &m_assessments;
     const PublishingView &m_publisher;
+    const DrainProblems m_drainProblems;
     WriteBehind &m_store;
     InstanceTable &m_instances;
     const Share m_share;

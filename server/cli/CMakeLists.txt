@@ -46,6 +46,7 @@ baton_add_library(baton_cli
     tools/haproxykeys.cpp
     tools/proxycommand.cpp
     verbs/changes.cpp
+    verbs/drain.cpp
     verbs/drill.cpp
     verbs/drillclient.cpp
     verbs/explain.cpp

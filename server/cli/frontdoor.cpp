@@ -105,7 +105,7 @@ Status checkWords(const Arguments &arguments)
     if (first.isEmpty() || known.contains(first))
         return checkOutput(arguments);
     if (findCommand(first))
-        return Error{ErrorCode::InvalidArgument, u"Commands follow -c: baton -c %1"_s.arg(first)};
+        return Error{ErrorCode::InvalidArgument, u"%1 must be the first word, or follow -c: baton -c %1"_s.arg(first)};
     if (!arguments.command.isEmpty())
         return Error{ErrorCode::InvalidArgument, u"'%1' belongs to no flag of -c %2"_s.arg(first, arguments.command)};
     return Error{ErrorCode::InvalidArgument, u"There is nothing called '%1'%2"_s.arg(first, didYouMean(first, known))};
@@ -160,8 +160,13 @@ int runBaton(const QStringList &words, const Streams &streams, const CliPorts &p
     setLevel(arguments, false);
     if (const std::optional<int> done = runOwnCommand(arguments, nullptr, streams, ports))
         return *done;
-    if (arguments.positional.value(0) == u"help") // also for users who may not read the configuration
+    // Also for users who may not read the configuration.
+    if (arguments.positional.value(0) == u"help")
         return runHelp(arguments.command.isEmpty() ? arguments.positional.value(1) : arguments.command, streams);
+    if (words.isEmpty()) {
+        streams.out << promptText();
+        return kExitDone;
+    }
     const Result<Settings> settings = settingsFor(arguments);
     if (!settings)
         return fatal(settings.error().message);

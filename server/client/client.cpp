@@ -56,13 +56,13 @@ QString noJsonText(const QString &command)
 class Client
 {
 public:
-    Client(ClientArguments arguments, const QSslConfiguration &tls, const ClientPatience &patience, QTextStream &out,
-           QTextStream &err)
+    Client(ClientArguments arguments, const QSslConfiguration &tls, const ClientPatience &patience,
+           const QString &prefix, QTextStream &out, QTextStream &err)
         : m_arguments(std::move(arguments))
+        , m_prefix(prefix)
         , m_out(out)
         , m_err(err)
-        , m_service(m_arguments, tls, patience,
-                    [&err](const QString &text) { err << u"orchestrator-client: "_s << text << u'\n'; })
+        , m_service(m_arguments, tls, patience, [&err, prefix](const QString &text) { err << prefix << text << u'\n'; })
     {
     }
 
@@ -155,7 +155,7 @@ private:
 
     int fail(const QString &text)
     {
-        m_err << u"orchestrator-client: "_s << text << u'\n';
+        m_err << m_prefix << text << u'\n';
         return kExitFailed;
     }
 
@@ -203,23 +203,21 @@ private:
     }
 
     ClientArguments m_arguments;
+    const QString m_prefix; ///< of error messages
     QTextStream &m_out;
     QTextStream &m_err;
     ServiceCaller m_service;
 };
 
-} // namespace
-
-int runClient(const QStringList &words, const QProcessEnvironment &environment, QTextStream &out, QTextStream &err,
+int runParsed(const Result<ClientArguments> &arguments, const QString &prefix, QTextStream &out, QTextStream &err,
               const ClientPatience &patience)
 {
-    const Result<ClientArguments> arguments = parseClientArguments(words, environment);
     if (!arguments) {
-        err << u"orchestrator-client: "_s << arguments.error().message << u" (-h lists the flags)\n"_s;
+        err << prefix << arguments.error().message << u" (-h lists the flags)\n"_s;
         return kExitFailed;
     }
     if (arguments->command == u"help" && arguments->wantsJson()) {
-        err << u"orchestrator-client: "_s << noJsonText(arguments->command) << u'\n';
+        err << prefix << noJsonText(arguments->command) << u'\n';
         return kExitFailed;
     }
     if (arguments->help || arguments->command == u"help") {
@@ -228,10 +226,29 @@ int runClient(const QStringList &words, const QProcessEnvironment &environment, 
     }
     const Result<QSslConfiguration> tls = readClientTls(*arguments);
     if (!tls) {
-        err << u"orchestrator-client: "_s << tls.error().message << u'\n';
+        err << prefix << tls.error().message << u'\n';
         return kExitFailed;
     }
-    return Client(*arguments, *tls, patience, out, err).run();
+    return Client(*arguments, *tls, patience, prefix, out, err).run();
+}
+
+} // namespace
+
+int runClient(const QStringList &words, const QProcessEnvironment &environment, QTextStream &out, QTextStream &err,
+              const ClientPatience &patience)
+{
+    return runParsed(parseClientArguments(words, environment), u"orchestrator-client: "_s, out, err, patience);
+}
+
+int runClientWords(const ClientWords &command, const QProcessEnvironment &environment, QTextStream &out,
+                   QTextStream &err)
+{
+    const auto parse = [&]() -> Result<ClientArguments> {
+        BATON_TRY(arguments, parseClientArguments(command.words, environment));
+        arguments.typed = command.repeated;
+        return arguments;
+    };
+    return runParsed(parse(), u"baton: "_s, out, err, {});
 }
 
 } // namespace baton

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/base/time.h"
+#include "server/client/clientwords.h"
 
 #include <QList>
 #include <QProcessEnvironment>
@@ -23,5 +24,8 @@ struct ClientPatience {
 /// (the message is on `err`), 5 an answer of an unexpected shape. Needs the QCoreApplication; blocks in an event loop of its own.
 int runClient(const QStringList &words, const QProcessEnvironment &environment, QTextStream &out, QTextStream &err,
               const ClientPatience &patience = {});
+/// The same for `baton COMMAND ...`.
+int runClientWords(const ClientWords &command, const QProcessEnvironment &environment, QTextStream &out,
+                   QTextStream &err);
 
 } // namespace baton

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/plans/planrunner.h"
 
+#include "model/planning/changes/changetext.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/singlemaster.h"
 #include "server/core/log.h"
@@ -471,7 +472,7 @@ bool PlanRunner::absorb(const QList<Ended> &ended)
         if (step.kind == StepKind::FetchFromLogs)
             m_lessons.askedForLogs.insert(step.target, one.status.ok());
         const QString subject = step.target.toString();
-        const QString title = step.target.isValid() ? toString(step.kind) + u' ' + subject : toString(step.kind);
+        const QString title = stepTitle(toString(step.kind)) + (step.target.isValid() ? u' ' + subject : QString());
         note(QStringLiteral("%1: %2 (%3)").arg(title, one.record.outcome, toHumanText(one.record.took)));
         if (one.status.ok() && !m_result.pastNoReturn) {
             if (const Status fine = m_delegate.objectionTo(step); !fine.ok()) {

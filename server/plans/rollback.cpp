@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // How a runner rolls steps back, and records what it could not.
+#include "model/planning/changes/changetext.h"
 #include "model/planning/repair/leftovers.h"
 #include "model/planning/singlemaster.h"
 #include "server/core/log.h"
@@ -40,7 +41,8 @@ void PlanRunner::takeBack(QList<StepRecord> done)
 static QString describeFailedUndo(const Plan &plan, const Step &step, const StepOutcome &outcome)
 {
     const QString server = step.target.toString();
-    QString text = QStringLiteral("could not roll back %1 of %2: %3").arg(toString(step.kind), server, outcome.text);
+    QString text =
+        QStringLiteral("could not roll back %1 of %2: %3").arg(stepTitle(toString(step.kind)), server, outcome.text);
     // WriteGate names the remedy itself.
     const bool isBlocked = outcome.status.error().code == ErrorCode::Refused && outcome.status.error().native == 0;
     if (isBlocked || (step.kind != StepKind::SetReadOnly && step.kind != StepKind::EndWriting))
@@ -82,7 +84,8 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
         undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan), guardOfUndo());
     if (was == StepState::Started)
         resumeOthers(record);
-    note(QStringLiteral("Undo %1 %2: %3").arg(toString(record.step.kind), record.step.target.toString(), outcome.text));
+    note(QStringLiteral("Undo %1 %2: %3")
+             .arg(stepTitle(toString(record.step.kind)), record.step.target.toString(), outcome.text));
     if (!outcome.status.ok() || outcome.isIncomplete)
         m_unrestored.prepend(record);
     if (!outcome.status.ok()) {

@@ -72,6 +72,7 @@ struct DestinationSpec {
 
     bool usesNames = false; ///< it needs PublishedMaster::replicaNames, although it neither withdraws nor holds
     std::function<bool(const QString &name)> serves = [](const QString &) { return true; };
+    QString host{}; ///< of a proxy that runs beside a raft node
     bool needsProxyEntries() const { return withdraws || holds || usesNames; }
 };
 

@@ -90,6 +90,8 @@ QString alertEndText(const QJsonObject &data)
     const QString title = data[u"title"].toString();
     if (data.contains(u"silencedUntil"))
         return u"Silenced until %1 by a downtime: %2."_s.arg(data[u"silencedUntil"].toString(), title);
+    if (data.contains(u"drained"))
+        return u"Silenced by a drain: %1."_s.arg(title);
     return data.contains(u"forgotten") ? u"Forgotten: %1."_s.arg(title) : u"Resolved: %1."_s.arg(title);
 }
 
@@ -170,6 +172,7 @@ QString runbookOf(const QString &type, const QJsonObject &data)
         {u"alert.recovery"_s, u"after-a-failover.md"_s},
         {u"alert.durability"_s, u"not-protected.md"_s},
         {u"alert.route"_s, u"wrong-route.md"_s},
+        {u"alert.drain"_s, u"restart-the-master.md"_s},
         {u"alert.brake"_s, u"master-down.md"_s}};
     return u"/usr/share/doc/baton/manual/runbooks/%1"_s.arg(pages.value(type, u"baton-down.md"_s));
 }

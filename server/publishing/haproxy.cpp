@@ -256,6 +256,7 @@ DestinationSpec haProxyDestination(const HaProxyOptions &options)
     DestinationSpec spec{u"HAProxy at "_s + options.address.toString(), 1s,
                          [options] { return std::make_unique<HaProxy>(options); }};
     spec.readerNames = QStringList();
+    spec.host = options.address.node;
     spec.serves = [servers = options.writerServers](const QString &name) { return servers.contains(name); };
     if (options.holdsTraffic)
         spec.holds = spec.serves;

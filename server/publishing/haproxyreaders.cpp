@@ -183,6 +183,7 @@ DestinationSpec haProxyReadersDestination(const HaProxyAddress &socket, const QM
     DestinationSpec spec{u"HAProxy (readers) at "_s + socket.toString(), 1s,
                          [=] { return std::make_unique<HaProxyReaders>(socket, backends, drainTime); }};
     spec.usesNames = true;
+    spec.host = socket.node;
     spec.readerNames = backends.keys();
     spec.serves = [backends](const QString &name) { return backends.contains(name); };
     return spec;

@@ -29,10 +29,11 @@ struct Message {
 
     bool isFiring() const { return data[u"status"] == u"firing"_s; }
     QString chatText() const { return (line + u' ' + link).trimmed(); }
-    /// The server, or for an alert about Baton its node. The brake and the routes belong to no node, since the next leader may resolve them.
+    /// The server, or for an alert about Baton its node. The brake, routes and drains belong to no node: the next leader may resolve them.
     QString source() const
     {
-        const bool isOfFleet = event[u"type"] == u"alert.brake"_s || event[u"type"] == u"alert.route"_s;
+        const bool isOfFleet =
+            QStringList{u"alert.brake"_s, u"alert.route"_s, u"alert.drain"_s}.contains(event[u"type"].toString());
         return isOfFleet ? u"fleet"_s : data[u"server"].toString(event[u"node"].toString());
     }
 };

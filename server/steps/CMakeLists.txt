@@ -36,4 +36,5 @@ baton_add_library(baton_steps
     sessions/lockholders.cpp
     replication/sqlthreadwatch.cpp
     sessions/waitingcommits.cpp
+    writes/startupsemisync.cpp
   LINK baton_discovery)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/backup.h"
 
+#include "model/drains/drain.h"
 #include "model/topology/restoredservers.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/schema/schema.h"
@@ -245,6 +246,20 @@ Result<QList<InstanceKey>> tagUnverifiedServers(Database &database, Wall now)
     return readServers(u"database_instance_tags where tag_name = '%1'"_s.arg(kUnverifiedTag));
 }
 
+/// They may have been undrained since the backup, so they must move nothing unless a person says so.
+Status stopDrains(Database &database, Wall now)
+{
+    KeyValueTable table(database);
+    BATON_TRY(rows, table.valuesUnder(kDrainsUnder));
+    QList<Drain> drains = drainsFrom(kDrainsUnder, rows);
+    for (Drain &drain : drains)
+        drain.stop = u"It was restored from a backup."_s;
+    const QHash<QString, QString> records = drainRecords(kDrainsUnder, drains);
+    for (const auto &[key, text] : records.asKeyValueRange())
+        BATON_CHECK(table.set(key, text, now));
+    return Done{};
+}
+
 Status endRunningPlans(Database &database)
 {
     // A backup has no jobs, so nothing else would end their downtimes.
@@ -316,6 +331,7 @@ Result<BackupSummary> restoreBackup(Database &database, QIODevice &file, Wall no
         BATON_TRY(loaded, loadRows(database, file, now));
         BATON_TRY(unverified, tagUnverifiedServers(database, now));
         BATON_CHECK(ServerRecordTable(database).unconfirmAll(now));
+        BATON_CHECK(stopDrains(database, now));
         summary = loaded;
         summary.unverified = unverified;
         return endRunningPlans(database);

@@ -135,8 +135,7 @@ Result<Job> JobBook::preview(const JobOrder &order) const
     }
     const auto task = std::ranges::find_if(plan.tasks, &JobTask::isSwitchover);
     if (task != plan.tasks.end() && m_parts.previewChange) {
-        const Plan switchover =
-            m_parts.previewChange({kSwitchAutoCommand.toString(), task->server, task->newMaster}).valueOr({});
+        const Plan switchover = m_parts.previewChange(switchoverOf(order, *task)).valueOr({});
         if (switchover.leavesDetached && order.kind == JobKind::RollingRestart)
             return cannotPlan(u"job-cannot-finish", u"the job could not finish: %1"_s,
                               {switchover.warnings.join(u"; ")});

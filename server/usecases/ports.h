@@ -32,6 +32,8 @@ public:
     /// Those of the last round; likewise.
     virtual QList<Assessment> assessments() const { return {}; }
     virtual QList<DestinationState> destinations() const { return {}; }
+    /// By cluster name; only the leader has them.
+    virtual QHash<QString, QList<ClusterProblem>> drainProblems() const { return {}; }
 };
 
 /// Takes servers under watch.

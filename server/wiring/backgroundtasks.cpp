@@ -117,6 +117,7 @@ QList<BackgroundTask> Services::backgroundTasks()
         {u"webhook events"_s, Backend, asLeader(notifier)},
         {u"publishing"_s, Backend, publishing(*this)},
         {u"jobs"_s, Backend, [this](bool) { jobRunner.tick(admit(AutoAction::Job, {})); }},
+        {u"drains"_s, Backend, [this](bool) { drainRunner.tick(admit(AutoAction::Job, {})); }},
         {u"blocked recoveries"_s, Backend, [this](bool) { dispatcher.tick(); }},
         {u"reasons"_s, Backend, asLeader(reasons)},
         {u"readiness"_s, Backend, checkingClusters(*this)},

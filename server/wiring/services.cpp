@@ -258,6 +258,9 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                [this](const InstanceKey &key) { return quickLink(key); }},
               settings.of(jobBook, jobRules))
     , jobRunner(jobParts(self.host))
+    , drainPlaces(settings.of(drainPlaces, drainPlacesOf))
+    , drainBook(drainBookParts(self.host))
+    , drainRunner(drainRunnerParts(self.host))
     , notifier({clock, database, decisionLog, self.host, [this] { return watch.fleet(); },
                 [this] { return leadership.state().leads(clock.now()); }, [this] { return monitor.findings({}); },
                 [this] {
@@ -265,10 +268,13 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                     return jobBook.held();
                 },
                 [this] { return raftNodesIfAllRespond(leadership.state(), clock.now()); },
-                [this] { return readiness.all(); }, [this] { return assessments.all(); }},
+                [this] { return readiness.all(); }, [this] { return assessments.all(); },
+                [this] { return drainBook.held(); }},
                settings.of(notifier, notifierOptions, &environment, &clock))
-    , watched(watch, monitor, readiness, assessments, publisher, store, instances,
-              [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })
+    , watched(
+          watch, monitor, readiness, assessments, publisher,
+          [this] { return drainProblems(drainBook.held(), clock.wall()); }, store, instances,
+          [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })
     , history(recoveries, plans)
     , servers(
           hostnameResolver, [this](const InstanceKey &key) { return connect(key); },
@@ -295,7 +301,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
             &settings.now(),
             [this](const QString &cluster, const InstanceKey &server) { return publisher.isReader(cluster, server); },
             &jobBook,
-            [this](const InstanceKey &master) { return !isShadow && durability.endPolicy(master); }},
+            [this](const InstanceKey &master) { return !isShadow && durability.endPolicy(master); },
+            &drainBook},
            serviceOptions(settings.of(http, httpOptions), database, marking))
     , agents({database, clock, marking, watched, watched, [this] { return raft && !raft->leads(); }},
              settings.of(agents, agentOptions))
@@ -315,6 +322,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     });
     leadership.onChange([this](bool) {
         jobRunner.noteLeaderChange();
+        drainRunner.noteLeaderChange();
         readerKeeper.noteLeaderChange();
     });
     store.yieldBy([this] { watch.routinePause().wait(); });
@@ -472,8 +480,10 @@ void Services::stop()
         return;
     http.stop();
     jobRunner.beginStopping();
+    drainRunner.beginStopping();
     changes.stop();
     jobRunner.stop();
+    drainRunner.stop();
     repairer.stop();
     sourceLists.stop();
     semiSync.stop();

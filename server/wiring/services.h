@@ -16,6 +16,7 @@
 #include "server/background/housekeeping/pseudogtidwriter.h"
 #include "server/background/housekeeping/tlsmemory.h"
 #include "server/background/housekeeping/topologyrecorder.h"
+#include "server/background/jobs/drainrunner.h"
 #include "server/background/jobs/jobrunner.h"
 #include "server/background/publishing/fleetchangepublisher.h"
 #include "server/background/publishing/masterpublisher.h"
@@ -59,6 +60,17 @@ namespace baton {
 struct QuestionLink : Published<LinkOptions> {
     explicit QuestionLink(LinkOptions options) : Published(std::make_shared<const LinkOptions>(std::move(options))) {}
     void reconfigure(LinkOptions options) { set(std::make_shared<const LinkOptions>(std::move(options))); }
+};
+
+/// The settings by which a drain tells where Baton itself runs. Any thread.
+struct DrainPlaces {
+    QRegularExpression dataCenterPattern;
+    QString sharedBackend; ///< its host; empty with SQLite or raft
+};
+DrainPlaces drainPlacesOf(const Settings &settings);
+struct LiveDrainPlaces : Published<DrainPlaces> {
+    explicit LiveDrainPlaces(DrainPlaces places) : Published(std::make_shared<const DrainPlaces>(std::move(places))) {}
+    void reconfigure(DrainPlaces places) { set(std::make_shared<const DrainPlaces>(std::move(places))); }
 };
 
 /// The whole service. Members are built in this order, so that each can use those above it.
@@ -145,6 +157,9 @@ struct Services final : public ConfigurationReload {
     HaProxyAgent haProxyAgent;
     JobBook jobBook;
     JobRunner jobRunner;
+    LiveDrainPlaces drainPlaces;
+    DrainBook drainBook;
+    DrainRunner drainRunner;
     Notifier notifier;
     WatchedFleet watched;
     StoreRecoveryHistory history;
@@ -170,6 +185,8 @@ private:
     Repairer::Parts repairParts(const QString &nodeHost);
     MasterPublisher::Parts publisherParts(const QString &nodeHost);
     JobRunner::Parts jobParts(const QString &nodeHost);
+    DrainBook::Parts drainBookParts(const QString &nodeHost);
+    DrainRunner::Parts drainRunnerParts(const QString &nodeHost);
     QList<BackgroundTask> backgroundTasks();
     UnrecordedAlerts::NodeState nodeState() const;
     Duration followBackend(Wall theirs, Wall asked);

@@ -122,7 +122,7 @@ Item {
                         "没有可写的服务器：a:1 为只读；可用 set-writeable -i a:1 解除。")
                 compare(Findings.sentence("TwoWriteableMasters", "Two servers of this cluster accept writes: this one and its co-master b:1. News."),
                         "此集群有两台服务器可写：此服务器以及与它互为主库的 b:1。 News.")
-                compare(Phrases.logged("drain a:1: everything received is applied (3 ms)"), "drain a:1: 已接收的事务已全部回放 (3 ms)")
+                compare(Phrases.logged("apply relay log a:1: everything received is applied (3 ms)"), "apply relay log a:1: 已接收的事务已全部回放 (3 ms)")
                 compare(Phrases.said("Probe interval"), "探测间隔")
             }
             function test_theInspectorHasPositionsAndNoLagOfAMaster() {

@@ -134,6 +134,8 @@ void MemoryFleet::start(const QString &host)
         ++server.restarts;
         server.hangs = false;
         server.variables = server.configured;
+        if (server.persistedSemiSync)
+            server.variables[u"rpl_semi_sync_replica_enabled"_s] = *server.persistedSemiSync;
         server.isLocked = false;
         server.stopReplication(true, true);
         if (server.link.exists())

@@ -3,6 +3,7 @@
 #include "model/planning/changes/changeorder.h"
 
 #include "model/text/quotedtext.h"
+#include "model/topology/drainedservers.h"
 
 namespace baton {
 
@@ -35,7 +36,9 @@ QString ChangeOrder::toString() const
         words << QStringLiteral("-d") << shellWord(destination.toString());
     if (!pattern.isEmpty())
         words << QStringLiteral("-pattern") << shellWord(pattern);
-    if (!value.isEmpty())
+    if (value == kAllowUnprotected)
+        words << u'-' + value;
+    else if (!value.isEmpty())
         words << valueFlag(command) << shellWord(command == u"delay-replication" ? value + u's' : value);
     return words.join(u' ');
 }

@@ -12,6 +12,11 @@ static QString describeLoss(qint64 known, const QString &whyUnknown)
                       : QStringLiteral("at least %1 (%2)").arg(QString::number(known), whyUnknown);
 }
 
+QString stepTitle(const QString &kind)
+{
+    return kind == toString(StepKind::Drain) ? QStringLiteral("apply relay log") : kind;
+}
+
 QString describePlan(const Plan &plan, const QString &command, const QStringList &afterwards)
 {
     QStringList lines{plan.summary};
@@ -27,7 +32,8 @@ QString describePlan(const Plan &plan, const QString &command, const QStringList
         for (const Step &step : stage.steps) {
             const QString target = step.target.isValid() ? step.target.toString() : step.hooks;
             const QString other = step.other.isValid() ? QStringLiteral(" → %1").arg(step.other.toString()) : QString();
-            const QString action = QStringLiteral("%1 %2%3").arg(toString(step.kind), target, other).trimmed();
+            const QString action =
+                QStringLiteral("%1 %2%3").arg(stepTitle(toString(step.kind)), target, other).trimmed();
             lines << QStringLiteral("  %1. %2: %3").arg(QString::number(++number), action, step.why);
         }
     }

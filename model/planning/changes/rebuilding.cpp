@@ -12,6 +12,7 @@
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/lineage.h"
 #include "model/topology/skippedtransactions.h"
 
@@ -86,7 +87,8 @@ bool isAtLeisure(const Server &replica, const Policy &policy)
 {
     const Instance &instance = replica.instance;
     return instance.isReplicating() && instance.replication.sqlDelay == 0 && !replica.marks.inMaintenance
-        && !replica.marks.downtime && instance.lagSeconds.value_or(0) <= policy.reasonableLagSeconds;
+        && !replica.marks.downtime && !isInDrain(replica)
+        && instance.lagSeconds.value_or(0) <= policy.reasonableLagSeconds;
 }
 
 /// Being copied slows a server down, so a replica is chosen rather than the master, if possible one in the same data centre.

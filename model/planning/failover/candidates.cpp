@@ -4,6 +4,7 @@
 #include "model/planning/claims.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/failover/donors.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/groups.h"
 #include "model/topology/multisource.h"
 #include "model/topology/skippedtransactions.h"
@@ -51,12 +52,14 @@ QString vetoOfMarks(const Server &replica, const Policy &policy)
     return {};
 }
 
-/// Rules out replicas that failed at a step of this failover, and replicas that leave out data, unless an operator asked for that one.
+/// Rules out replicas that failed at a step of this failover, and replicas that leave out data or may be switched off, unless an operator asked for that one.
 QString vetoOfTerms(const Server &replica, const FailoverTerms &terms)
 {
     const auto unable = terms.lessons.unable.constFind(replica.key());
     if (unable != terms.lessons.unable.cend())
         return *unable;
+    if (mayBeSwitchedOff(replica) && terms.successor != replica.key())
+        return QStringLiteral("it is drained, and may be switched off; undrain it, or name it as the new master");
     if (leavesOutData(replica.instance) && terms.successor != replica.key())
         return QStringLiteral("it filters out part of the data (%1)")
             .arg(replica.instance.replication.hasFilters ? QStringLiteral("replication filters")
@@ -207,7 +210,8 @@ struct Rank {
     qint64 lostTransactions;
     int replicasAhead;
     bool isRestarting; ///< it may go down at any moment, so only the loss of transactions weighs more
-    qint64 longFetch;  ///< the transactions to fetch, if they are many
+    bool isDrained;
+    qint64 longFetch; ///< the transactions to fetch, if they are many
     int strandedSiblings;
     bool isStoppedOrSlow;
     int backlog;
@@ -234,6 +238,7 @@ auto orderOf(const Standing &standing, const Server *failed, const Policy &polic
         .lostTransactions = standing.lost,
         .replicasAhead = standing.ahead,
         .isRestarting = !claimHolder(server, ClaimKind::Restart).isEmpty(),
+        .isDrained = isInDrain(server),
         .longFetch = standing.missing > kSoonFetched ? standing.missing : 0,
         .strandedSiblings = standing.stranded,
         .isStoppedOrSlow = standing.stopped || isSlow(standing, policy),
@@ -275,6 +280,8 @@ QString reasonOf(const Standing &standing, const Server *failed)
         parts << QStringLiteral("%1 siblings could not replicate from it").arg(standing.stranded);
     if (const QString job = claimHolder(*standing.server, ClaimKind::Restart); !job.isEmpty())
         parts << QStringLiteral("is being restarted by %1").arg(job);
+    if (isInDrain(*standing.server))
+        parts << QStringLiteral("is being drained");
     if (standing.server->marks.downtime)
         parts << QStringLiteral("in downtime");
     if (failed && standing.server->instance.dataCenter != failed->instance.dataCenter)

@@ -5,6 +5,7 @@
 #include "model/planning/binlogengine.h"
 #include "model/planning/changes/changewriter.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/groups.h"
 #include "model/topology/skippedtransactions.h"
 
@@ -34,7 +35,7 @@ FleetSnapshot fleetOf(const Cluster &cluster, const InstanceKey &failed)
 /// Whether Baton may put replicas below a server by itself. Not below a multi-source replica, which hands on the writes of other trees too.
 bool mayTakeReplicas(const Server &server, const Policy &policy)
 {
-    return answersNow(server).ok() && !server.instance.isMultiSource()
+    return answersNow(server).ok() && !server.instance.isMultiSource() && !isInDrain(server)
         && server.marks.promotionRule != PromotionRule::MustNot
         && !hostMatches(policy.promotionIgnoreHosts, server.key());
 }

@@ -9,6 +9,7 @@
 #include "model/planning/completehistory.h"
 #include "model/planning/enforcedsemisync.h"
 #include "model/planning/singlemaster.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/groups.h"
 
 #include <algorithm>
@@ -119,7 +120,8 @@ QList<Acknowledger> acknowledgersBelow(const Cluster &cluster, const InstanceKey
             found << Acknowledger{replica, semiSync.replicaEnabled && semiSync.replicaStatus};
     }
     const auto order = [](const Acknowledger &one) {
-        return std::tuple(-one.server->instance.semiSync.priority, one.server->marks.promotionRule, one.server->key());
+        return std::tuple(isInDrain(*one.server), -one.server->instance.semiSync.priority,
+                          one.server->marks.promotionRule, one.server->key());
     };
     std::sort(found.begin(), found.end(),
               [&](const Acknowledger &one, const Acknowledger &other) { return order(one) < order(other); });
@@ -135,7 +137,8 @@ QList<bool> wishesFor(const QList<Acknowledger> &replicas, int needed, bool exac
     int free = exactly ? needed : std::max(0, needed - int(present));
     QList<bool> wishes;
     for (const Acknowledger &one : replicas) {
-        const bool isNeeded = one.server->instance.semiSync.priority > 0 && free > 0 && (exactly || !one.acknowledges);
+        const bool isNeeded = one.server->instance.semiSync.priority > 0 && !mayBeSwitchedOff(*one.server) && free > 0
+            && (exactly || !one.acknowledges);
         free -= isNeeded;
         wishes << (isNeeded || (!exactly && one.acknowledges));
     }

@@ -3,12 +3,14 @@
 #include "model/planning/failover/restartingreplicas.h"
 
 #include "model/planning/claims.h"
+#include "model/topology/drainedservers.h"
 
 namespace baton {
 
 bool isDownForRestart(const Server &replica)
 {
-    return !replica.observation.valid() && !claimHolder(replica, ClaimKind::Restart).isEmpty();
+    return !replica.observation.valid()
+        && (!claimHolder(replica, ClaimKind::Restart).isEmpty() || isExcusedByDrain(replica));
 }
 
 bool hasMissedFailover(const Server &replica)

@@ -15,7 +15,7 @@ constexpr Duration kRestartingReplicaWait = 1min;
 /// Baton moves it below the new master when it is back. The value is the replaced master.
 constexpr QStringView kMissedFailoverTag = u"baton-missed-failover";
 
-/// Whether it is down while a job restarts it.
+/// Whether it is down while a job restarts it, or after a drain.
 bool isDownForRestart(const Server &replica);
 
 /// Whether it has that tag, and still replicates from the master that it names.

@@ -8,9 +8,11 @@
 #include "model/planning/acknowledgersteps.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/channels.h"
+#include "model/planning/failover/caughtup.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/singlemaster.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/groups.h"
 #include "model/topology/replicationfilters.h"
 #include "model/topology/skippedtransactions.h"
@@ -34,6 +36,7 @@ struct Handover {
     bool isPair;       ///< the master replicates from its successor already
     bool startsMaster; ///< the old master replicates at once
     bool forced;
+    bool mayCommitAlone; ///< under `lossless`, the successor needs no replica that acknowledges
     /// Replicas whose acknowledgements the master's commits wait for. They are moved below the successor after the master's last write and
     /// before the successor's first.
     QList<InstanceKey> needed{};
@@ -107,9 +110,11 @@ Result<ServerPtr> chosen(const QList<Candidate> &ranked, const Server &master, c
         if (!chooses && key != wanted)
             continue;
         const bool isAccepted = isForced(order) && key == wanted;
-        const QString obstacle = !isAccepted && filtersOutWrites(*candidate.server, master, ranked)
+        QString obstacle = !isAccepted && filtersOutWrites(*candidate.server, master, ranked)
             ? filterText(*candidate.server)
             : obstacleOf(candidate, policy, isForced(order));
+        if (obstacle.isEmpty() && chooses && isInDrain(*candidate.server))
+            obstacle = QStringLiteral("it is drained");
         if (obstacle.isEmpty())
             return candidate.server;
         obstacles << QStringLiteral("%1 cannot take over from %2: %3").arg(key.toString(), old, obstacle);
@@ -148,14 +153,15 @@ QList<InstanceKey> neededByMaster(const Handover &h, const QList<ServerPtr> &sib
     return kept;
 }
 
-/// Moves the other replicas below the successor. Those in downtime and multi-source replicas may be left behind. If any other one cannot be
-/// moved there is no switch, unless it is forced.
+/// Moves the other replicas below the successor. Those in downtime, drained ones that are down and multi-source replicas may be left
+/// behind. If any other one cannot be moved there is no switch, unless it is forced.
 Status moveSiblings(ChangeWriter &writer, const Handover &h, const QList<ServerPtr> &siblings)
 {
     QList<InstanceKey> all;
     QList<InstanceKey> ifPossible;
     for (const ServerPtr &sibling : siblings) {
-        const bool mayStay = h.forced || sibling->marks.downtime || sibling->instance.isMultiSource();
+        const bool mayStay = h.forced || sibling->marks.downtime || sibling->instance.isMultiSource()
+            || (isInDrain(*sibling) && !sibling->observation.valid());
         (mayStay ? ifPossible : all) << sibling->key();
     }
     const InstanceKey successor = h.successor->key();
@@ -278,13 +284,15 @@ Result<AcknowledgerChoice> planAcknowledgers(ChangeWriter &writer, const Handove
     if (h.startsMaster && canReplicateFrom(*h.master, *h.successor, h.policy).ok())
         replicas << h.master;
     const AcknowledgerChoice choice = chooseForSuccessor(replicas, *h.successor, record, h.policy);
-    if (!choice.isAnyChosen && (!h.forced || record.policy == DurabilityPolicy::Strict))
+    if (!choice.isAnyChosen && (!h.mayCommitAlone || record.policy == DurabilityPolicy::Strict))
         return cannotPlan(
             u"successor-lacks-acknowledger",
             QStringLiteral("no replica could acknowledge the commits of %1, which the durability policy %2 requires%3"),
             {successor.toString(), toString(record.policy),
              h.startsMaster
-                 ? QString()
+                 ? (record.policy == DurabilityPolicy::Strict
+                        ? QString()
+                        : QStringLiteral("; with baton switchover --allow-unprotected it commits alone until one can"))
                  : QStringLiteral("; %1 also starts replication on the old master").arg(kSwitchAutoCommand)});
     MasterChange change{record, choice.record};
     change.from.successor = successor;
@@ -412,8 +420,19 @@ Result<QList<Candidate>> switchCandidates(const FleetSnapshot &fleet, const Inst
 {
     FailoverTerms terms;
     terms.successor = wanted;
-    const QList<Candidate> ranked =
-        rankCandidates(withGuests(fleet, clusterAround(fleet, master)), master, policy, terms);
+    const Cluster cluster = withGuests(fleet, clusterAround(fleet, master));
+    Policy rules = policy;
+    if (mayCrossSites(cluster, master, wanted))
+        rules.preventCrossDataCenter = rules.preventCrossRegion = false;
+    QList<Candidate> ranked = rankCandidates(cluster, master, rules, terms);
+    // The candidate catches up before it is promoted, so its position at this moment must not decide.
+    QList<InstanceKey> order;
+    for (const Candidate &one :
+         rankCandidates(withCaughtUpReplicas(cluster, *fleet.find(master), rules), master, rules, terms))
+        order << one.server->key();
+    std::ranges::stable_sort(ranked, {}, [&order](const Candidate &one) {
+        return std::pair(!one.eligible, order.indexOf(one.server->key()));
+    });
     const bool isReplica =
         std::any_of(ranked.cbegin(), ranked.cend(), [&](const Candidate &one) { return one.server->key() == wanted; });
     if (const ServerPtr named = fleet.find(wanted); named && !isReplica)
@@ -472,6 +491,9 @@ Status checkHasAllData(Plan &plan, const Handover &h, const FleetSnapshot &fleet
 
 void describeSwitch(Plan &plan, const Handover &h)
 {
+    if (isInDrain(*h.successor))
+        plan.warn(u"drained-candidate", QStringLiteral("%1 is drained, and somebody may switch it off at any moment"),
+                  {h.successor->key().toString()});
     if (h.forced && !h.successor->instance.gtidErrant.isEmpty() && !h.successor->instance.version.isMariaDb())
         plan.warn(u"errant-candidate", QStringLiteral("%1 has transactions of its own, which go to every server: %2"),
                   {h.successor->key().toString(), h.successor->instance.gtidErrant});
@@ -546,7 +568,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     QList<ServerPtr> siblings = fleet.replicasOf(master->key());
     siblings.removeIf([&](const ServerPtr &one) { return one == successor; });
     const bool startsMaster = order.command != kSwitchCommand;
-    Handover h{policy, master, successor, isPair, startsMaster, forced};
+    Handover h{policy, master, successor, isPair, startsMaster, forced, forced || order.value == kAllowUnprotected};
     h.needed = neededByMaster(h, siblings);
     plan.oldMaster = master->key();
     plan.successor = successor->key();

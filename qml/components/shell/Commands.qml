@@ -14,6 +14,7 @@ QtObject {
     /// it only `reads`. Without texts, so that a change of language makes no shortcut anew.
     readonly property var ofServers: [
         { name: "downtime", iconName: "downtimed", key: "D", words: "begin-downtime end-downtime" },
+        { name: "drain", single: true, iconName: "maintenance", words: "drain undrain patch reboot" },
         { name: "promotion", iconName: "master", key: "P", words: "register-candidate promote" },
         { name: "tags", iconName: "tag", key: "T", words: "untag", reads: true },
         { name: "maintenance", iconName: "maintenance", words: "begin-maintenance end-maintenance" },
@@ -47,6 +48,7 @@ QtObject {
     function text(name) {
         switch (name) {
         case "downtime": return qsTr("Downtime…")
+        case "drain": return qsTr("Drain…")
         case "promotion": return qsTr("Promotion rule…")
         case "tags": return qsTr("Tags…")
         case "maintenance": return qsTr("Maintenance…")

@@ -5,7 +5,7 @@ import QtQml
 import Baton
 import Baton.Ui
 
-/// What the feed does not report: jobs, pauses, the failover brake and the published readers.
+/// What the feed does not report: jobs, drains, pauses, the failover brake and the published readers.
 QtObject {
     id: service
 
@@ -16,6 +16,9 @@ QtObject {
         onAnswerChanged: service.pausedJobs = Array.from(rows()).filter(job => job.state === "paused")
     }
     property var pausedJobs: []
+    /// Without keepsValue: "safe" must not outlast the service that has said it.
+    readonly property var drains: ServiceValue { path: service.isLive ? ["v2", "drains"] : []; active: service.isLive && Navigation.page === "topology" }
+    readonly property var openDrains: Array.from(drains.value ?? []).filter(drain => drain.state !== "ended")
     readonly property var pauses: ServiceValue { path: service.isLive ? ["v2", "failover-pauses"] : []; active: service.isLive; keepsValue: true }
     readonly property var brake: ServiceValue { path: service.isLive ? ["v2", "failover-brake"] : []; active: service.isLive; keepsValue: true }
     readonly property var published: ServiceValue {

@@ -71,7 +71,9 @@ groups:
       - record: baton:trusted_node
         expr: baton_node_leader == 1 or (baton_node_leader unless on (job) baton_node_leader == 1)
       - record: baton:downtimed
-        expr: max by (job, cluster, server) (baton_server_downtimed == 1 and on (job, instance) baton:trusted_node)
+        expr: |
+          max by (job, cluster, server) (
+            (baton_server_downtimed == 1 or baton_server_drained) and on (job, instance) baton:trusted_node)
       - record: baton:finding
         expr: max by (job, cluster, server, code) (baton_finding and on (job, instance) baton:trusted_node)
       # Without code and gate, which change while Baton tries, and would restart the alert's clock.
@@ -152,6 +154,7 @@ groups:
       - alert: BatonClusterNotReady
         expr: |
           max by (job, cluster, server) (baton_cluster_ready and on (job, instance) baton_node_leader == 1) == 0
+            unless on (job, server) baton_cluster_unprotected_allowed
             unless on (job, server) baton:downtimed
             unless on (job, server) baton:dead_master
             unless on (job) (baton_recoveries_disabled == 1 and on (job, instance) baton:trusted_node)
@@ -167,6 +170,7 @@ groups:
         expr: |
           max by (job, cluster, server) (
             baton_cluster_protected{policy!="unmanaged"} and on (job, instance) baton_node_leader == 1) == 0
+            unless on (job, server) baton_cluster_unprotected_allowed
             unless on (job, server) baton:downtimed
             unless on (job, server) baton:dead_master
         for: 2m
@@ -198,7 +202,7 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.server }} of {{ $labels.cluster }} does not respond to Baton. Start it or let Baton reach it; if it is down on purpose, use begin-downtime or forget.'
+          summary: '{{ $labels.server }} of {{ $labels.cluster }} does not respond to Baton. Start it or let Baton reach it; if it is down on purpose, use drain, begin-downtime or forget.'
           runbook: /usr/share/doc/baton/manual/runbooks/replica-down.md
 
       - alert: BatonReplicationStopped

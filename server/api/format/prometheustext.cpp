@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/api/format/prometheustext.h"
 
+#include "model/topology/drainedservers.h"
 #include "model/topology/fleetquestions.h"
 #include "server/recovery/findingviews.h"
 
@@ -82,6 +83,9 @@ void addServerMetrics(MetricFamilies &out, const Server &server, const QString &
     const Observation &seen = server.observation;
     const Instance &instance = server.instance;
     out.add("server_downtimed", "1 while the server is in downtime.", server.marks.downtime.has_value(), labels);
+    if (isExcusedByDrain(server))
+        out.add("server_drained", "1 from when a drain has called the server safe to switch off, until it is back.", 1,
+                labels);
     if (seen.contact == Contact::Never)
         return;
     out.add("server_up", "1 when the server responded to its last probe.", seen.valid(), labels);
@@ -128,6 +132,10 @@ void addFleetMetrics(MetricFamilies &out, const Scrape &scrape)
                 {{"cluster", clusterLabel(fleet, one.cluster)}, {"server", one.cluster}});
     for (const Readiness &one : scrape.readiness) {
         const QString cluster = clusterLabel(fleet, one.clusterName);
+        if (const ClusterPtr tree = fleet.clusters.value(one.clusterName); tree && isUnprotectedOnPurpose(fleet, *tree))
+            out.add("cluster_unprotected_allowed",
+                    "1 while a drain or restart with --allow-unprotected has its replica.", 1,
+                    {{"cluster", cluster}, {"server", one.master.toString()}});
         out.add("cluster_ready", "1 when Baton would replace the master if it died now.", one.ready(),
                 {{"cluster", cluster}, {"server", one.master.toString()}});
         const Protection &protection = one.protection;

@@ -51,6 +51,7 @@ void bindAcknowledgementHandlers(Api &api, const HandlerParts &parts);
 void bindChangeHandlers(Api &api, const HandlerParts &parts);
 void bindInsightHandlers(Api &api, const HandlerParts &parts);
 void bindJobHandlers(Api &api, const HandlerParts &parts);
+void bindDrainHandlers(Api &api, const HandlerParts &parts);
 void bindPauseHandlers(Api &api, const HandlerParts &parts);
 void bindNodeHandlers(Api &api, const HandlerParts &parts);
 void bindRaftHandlers(Api &api, const HandlerParts &parts);
@@ -66,6 +67,8 @@ Result<InstanceKey> serverNamed(const HandlerParts &parts, const ApiRequest &req
 /// Whether a request for a change only wants to see its plan (`plan=1`), and the answer to that.
 bool wantsPlan(const ApiRequest &request);
 HttpReply planReply(const HandlerParts &parts, const Result<Plan> &plan);
+/// Whether it has `allow-unprotected=1`.
+bool allowsUnprotected(const ApiRequest &request);
 /// The plan, with its danger and the state after it.
 QByteArray previewOf(const HandlerParts &parts, const Plan &plan);
 

@@ -4,6 +4,8 @@
 #include "model/json/jsontext.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/destinations.h"
+#include "model/planning/switchover/masterswitch.h"
+#include "model/topology/drainedservers.h"
 #include "server/api/edge/forwarding.h"
 #include "server/api/handlers/handlers.h"
 #include "server/api/handlers/markhandling.h"
@@ -51,6 +53,8 @@ Result<ChangeOrder> orderOf(const HandlerParts &parts, const ApiRequest &request
         if (request.has(value))
             order.value = request.value(value);
     }
+    if (order.command == kSwitchAutoCommand && allowsUnprotected(request))
+        order.value = kAllowUnprotected.toString();
     order.force = request.query(QStringLiteral("force")) == u"true";
     order.from = originOf(request.http);
     return order;
@@ -194,6 +198,12 @@ bool wantsPlan(const ApiRequest &request)
 {
     const QString plan = request.query(QStringLiteral("plan"));
     return !plan.isEmpty() && plan != u"0" && plan != u"false";
+}
+
+bool allowsUnprotected(const ApiRequest &request)
+{
+    const QString value = request.query(kAllowUnprotected.toString());
+    return value == u"1" || value == u"true";
 }
 
 QByteArray previewOf(const HandlerParts &parts, const Plan &plan)

@@ -27,6 +27,7 @@ HttpReply jobReply(const Job &job)
 Status readRestartTerms(const FleetSnapshot &fleet, const ApiRequest &request, JobOrder &order)
 {
     static const QRegularExpression version(uR"(\A(\d{1,4}(\.\d{1,4}){0,2})?\z)"_s);
+    order.allowsUnprotected = allowsUnprotected(request);
     order.expectedVersion = request.query(u"expect-version"_s);
     if (!version.match(order.expectedVersion).hasMatch())
         return Error{ErrorCode::InvalidArgument, u"expect-version is a version such as 8.4 or 8.4.2"_s};

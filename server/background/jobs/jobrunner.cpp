@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/jobs/jobrunner.h"
 
+#include "model/topology/drainedservers.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
 #include "server/usecases/marking.h"
@@ -98,8 +99,24 @@ Status JobRunner::updateClaim(qint64 id)
         return Error{ErrorCode::Conflict, u"this node is not the leader"_s};
     const auto job = std::ranges::find(*jobs, id, &Job::id);
     const Claim claim{job == jobs->cend() ? InstanceKey{} : claimedServer(*job), ClaimKind::Restart, holderOfJob(id)};
+    BATON_CHECK(updateUnprotectedTag(claim, claim.server.isValid() && job->order.allowsUnprotected));
     BATON_CHECK(m_parts.claims.releaseAll(claim.kind, claim.holder, claim.server));
     return claim.server.isValid() ? m_parts.claims.take(claim) : Status(Done{});
+}
+
+/// Only the claimed server of a job that allows it has kUnprotectedTag.
+Status JobRunner::updateUnprotectedTag(const Claim &claim, bool isAllowed)
+{
+    const FleetPtr fleet = m_parts.fleet();
+    const Tag tag{.name = kUnprotectedTag.toString(), .value = claim.holder, .hasValue = true};
+    for (const ServerPtr &server : fleet->servers) {
+        const bool isWanted = isAllowed && server->key() == claim.server;
+        if (isWanted && !allowsUnprotected(*server))
+            BATON_CHECK(m_parts.marking.putTag(claim.holder, server->key(), tag));
+        else if (!isWanted && tagValueOf(*server, kUnprotectedTag) == claim.holder)
+            BATON_CHECK(m_parts.marking.untag(claim.holder, server->key(), tag));
+    }
+    return Done{};
 }
 
 bool JobRunner::advance(qint64 id)

@@ -57,6 +57,7 @@ private:
     /// True if the next step need not wait for the next tick.
     bool advance(qint64 id);
     Status updateClaim(qint64 id);
+    Status updateUnprotectedTag(const Claim &claim, bool isAllowed);
     bool storeResult(qint64 id);
     ChangeEnd carryOut(const JobStep &step, QString &hookOutput);
     Status restart(const Job &job, const InstanceKey &server, QString &hookOutput);

@@ -3,6 +3,7 @@
 #include "server/background/publishing/alerts.h"
 
 #include "model/analysis/codes.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/lineage.h"
 #include "server/publishing/eventtext.h"
 
@@ -14,7 +15,7 @@ namespace {
 
 constexpr QStringView kProblemAlert = u"alert.problem", kReplicaAlert = u"alert.replica",
                       kRecoveryAlert = u"alert.recovery", kDurabilityAlert = u"alert.durability",
-                      kRouteAlert = u"alert.route";
+                      kRouteAlert = u"alert.route", kDrainAlert = u"alert.drain";
 
 QString alertKey(QStringView type, const QString &server)
 {
@@ -87,6 +88,21 @@ bool isDetachedMember(const FleetSnapshot &fleet, const InstanceKey &key)
         || (root->observation.valid() && root->instance.readOnly && successorByHand(*tree).isValid());
 }
 
+/// A drain excuses that its server is down or cut off, but not that it is writable.
+bool isOfDrainedServer(const FleetSnapshot &fleet, const Finding &finding)
+{
+    const ServerPtr server = fleet.find(finding.key());
+    return server && isExcusedByDrain(*server) && finding.code != AnalysisCode::TwoWriteableMasters
+        && finding.code != AnalysisCode::WriteableReplica;
+}
+
+/// Only the lack of a replica that an operator has accepted.
+bool isAloneOnPurpose(const FleetSnapshot &fleet, const InstanceKey &master, const QString &reason)
+{
+    const ClusterPtr cluster = fleet.clusterOf(master);
+    return (reason == u"alone" || reason == u"unconfirmed") && cluster && isUnprotectedOnPurpose(fleet, *cluster);
+}
+
 ServerPtr serverOfAlert(const FleetSnapshot &fleet, const QJsonObject &data)
 {
     return fleet.find(InstanceKey::parse(data[u"server"].toString()).valueOr({}));
@@ -151,7 +167,7 @@ Alerts problemAlerts(const QList<FindingView> &findings, const FleetSnapshot &fl
         if (!needsAlert(view.finding)
             || (alerts.contains(key) && view.finding.code != AnalysisCode::TwoWriteableMasters))
             continue;
-        if (isDetachedMember(fleet, view.finding.key()))
+        if (isDetachedMember(fleet, view.finding.key()) || isOfDrainedServer(fleet, view.finding))
             continue;
         if (homes.isEmpty())
             homes = ServerNotices::homesOf(fleet);
@@ -166,7 +182,7 @@ Alerts replicaAlerts(const QList<Notice> &lost, const FleetSnapshot &fleet, cons
     for (const Notice &notice : lost) {
         const QJsonObject &data = notice.data;
         const ServerPtr server = serverOfAlert(fleet, data);
-        if (!server || hasOwnDowntime(server->marks))
+        if (!server || hasOwnDowntime(server->marks) || isExcusedByDrain(*server))
             continue;
         const QString name = data[u"server"].toString(), reason = data[u"reason"].toString();
         const QString key = alertKey(kReplicaAlert, name);
@@ -213,7 +229,8 @@ Alerts durabilityAlerts(const QList<Readiness> &clusters, const FleetSnapshot &f
     for (const Readiness &one : clusters) {
         const Protection &protection = one.protection;
         const ServerPtr master = protection.isWanted() ? fleet.find(one.master) : nullptr;
-        if (!master || hasOwnDowntime(master->marks) || isDetachedMember(fleet, one.master))
+        if (!master || hasOwnDowntime(master->marks) || isDetachedMember(fleet, one.master) || isExcusedByDrain(*master)
+            || isAloneOnPurpose(fleet, one.master, protection.reason))
             continue;
         const QString server = one.master.toString(), key = alertKey(kDurabilityAlert, server);
         if (!master->observation.valid() && open.contains(key))
@@ -292,6 +309,9 @@ void explainResolutions(QList<Notice> &notices, const FleetSnapshot &fleet)
             notice.data.insert(u"forgotten", true);
         else if (hasOwnDowntime(server->marks) && server->marks.downtime)
             notice.data.insert(u"silencedUntil", toIsoText(server->marks.downtime->end));
+        else if (isExcusedByDrain(*server)
+                 || isAloneOnPurpose(fleet, server->key(), notice.data.value(u"reason").toString()))
+            notice.data.insert(u"drained", true);
     }
 }
 
@@ -324,6 +344,19 @@ Alerts routeAlerts(const QList<Assessment> &assessments)
              alertData({}, false, title, u"%1. %2"_s.arg(title, routes.mid(0, kMostNamed).join(u' ')))}};
 }
 
+Alerts drainAlerts(const QList<DrainTrouble> &troubles)
+{
+    if (troubles.isEmpty())
+        return {};
+    QStringList texts;
+    for (const DrainTrouble &one : troubles)
+        texts << one.text;
+    const QString title =
+        troubles.size() == 1 ? u"a drain needs attention"_s : u"%1 drains need attention"_s.arg(troubles.size());
+    return {{alertKey(kDrainAlert, {}),
+             alertData({{u"reason"_s, troubles.first().reason}}, false, title, texts.join(u' '))}};
+}
+
 void AlertTracker::notePlans(const QList<Assessment> &assessments, Mono now)
 {
     constexpr Duration kUntilSettled = 5s; // probes, and the policy of a new master, follow the end of a plan
@@ -354,11 +387,12 @@ QList<Notice> AlertTracker::update(const Alerts &current, Mono now, Wall wall, A
             continue;
         const Mono since = m_differsSince.value(key, now);
         const bool isDelayed = alertType(key) == kProblemAlert || alertType(key) == kDurabilityAlert
-            || (alertType(key) == kReplicaAlert && open.contains(key) && current.contains(key));
+            || (alertType(key) == kReplicaAlert && open.contains(key) && current.contains(key))
+            || current.value(key).value(u"reason") == u"left-behind"_s; // as a candidate is, before its promotion
         // A failover passes through states that last only a moment, so a reason has to be seen twice.
         const QString withReason = key + u' ' + current.value(key).value(u"reason").toString();
         if (waitsForPlan(key, current.value(key), now - since)
-            || (alertType(key) == kRouteAlert && now - since < kRouteDelay)
+            || ((alertType(key) == kRouteAlert || alertType(key) == kDrainAlert) && now - since < kRouteDelay)
             || (isDelayed && now - since < (m_differsSince.contains(withReason) ? 1 : 2) * kProblemDelay))
             waiting.insert({{key, since}, {withReason, since}});
         else

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/drains/drainreport.h"
 #include "model/publishing/notices.h"
 #include "server/core/events.h"
 
@@ -22,7 +23,7 @@ QJsonObject alertData(const QJsonObject &about, bool isCritical, const QString &
 /// One of `open` is kept while its server has not been probed, as after a restart.
 Alerts problemAlerts(const QList<FindingView> &findings, const FleetSnapshot &fleet, const Alerts &open);
 
-/// For ServerNotices::lostReplicas(), without those in an operator's downtime.
+/// For ServerNotices::lostReplicas(), without those in an operator's downtime or in a drain.
 Alerts replicaAlerts(const QList<Notice> &lost, const FleetSnapshot &fleet, const Alerts &open);
 
 /// Those of `open` for recoveries, and one for each of the `notices` in which a server was replaced. The caller removes those that are
@@ -39,7 +40,7 @@ Alerts withOutages(Alerts alerts, const QList<Assessment> &assessments, const Fl
 /// Gives each alert about a server the state of its cluster. The server's problems and next steps become the summary of `alert.problem`.
 Alerts withVerdicts(Alerts alerts, const QList<Assessment> &assessments);
 
-/// Marks the resolved alerts that have ended only because their server is in downtime or was forgotten.
+/// Marks the resolved alerts that have ended only because their server is in downtime, is drained or was forgotten.
 void explainResolutions(QList<Notice> &notices, const FleetSnapshot &fleet);
 
 /// One alert while the brake is engaged.
@@ -48,13 +49,16 @@ Alerts brakeAlerts(const FailoverBrake &brake);
 /// One alert while any proxy or store may not lead to a master, because the failure of one proxy concerns all its clusters.
 Alerts routeAlerts(const QList<Assessment> &assessments);
 
+/// One alert while any drain needs a person.
+Alerts drainAlerts(const QList<DrainTrouble> &troubles);
+
 /// Turns the conditions that hold now into the events that open and resolve alerts.
 class AlertTracker
 {
 public:
     /// A problem, or a lack of protection, must last, or be gone, this long. A failover normally ends it sooner.
     static constexpr Duration kProblemDelay = 10s;
-    /// The same for a wrong route. It outlasts the restart of a node or a proxy, and the 15 s for which failed connections are reported.
+    /// The same for a wrong route, and for a drain. It outlasts the restart of a node or a proxy, and the 15 s for which failed connections are reported.
     static constexpr Duration kRouteDelay = 30s;
 
     /// Before each update(): alerts about the servers of a running plan wait until it has ended or is overdue.

@@ -437,8 +437,10 @@ PublishingState MasterPublisher::publishing() const
         state.entries.insert(entry.value.name, withReaders(entry));
     if (!m_parts.leads()) // a follower does not know how they are
         return state;
-    for (const auto &destination : m_destinations)
-        state.destinations << destination->states();
+    for (const auto &destination : m_destinations) {
+        if (!isOnDrainedHost(*destination))
+            state.destinations << destination->states();
+    }
     return state;
 }
 
@@ -450,6 +452,8 @@ QList<ProxyFacts> MasterPublisher::wrongRoutes(const Cluster &cluster) const
     const QString name = cluster.alias.isEmpty() ? cluster.name : cluster.alias;
     const std::lock_guard lock(m_mutex);
     for (const auto &destination : m_destinations) {
+        if (isOnDrainedHost(*destination))
+            continue;
         for (const DestinationState &state : destination->states()) {
             if (!state.troubleByName.value(name).isEmpty())
                 wrong << ProxyFacts{state.name, state.troubleByName.value(name)};
@@ -526,12 +530,39 @@ bool MasterPublisher::isDrained(const InstanceKey &master, const InstanceKey &se
 {
     const std::lock_guard lock(m_mutex);
     for (const PublishedMaster &entry : m_wanted.entries) {
-        const auto mayRead = [&](const auto &destination) { return destination->mayReadFrom(entry.name, server); };
+        const auto mayRead = [&](const auto &destination) {
+            return !isOnDrainedHost(*destination) && destination->mayReadFrom(entry.name, server);
+        };
         if (entry.master == master
             && (entry.readers.contains(server) || std::any_of(m_destinations.cbegin(), m_destinations.cend(), mayRead)))
             return false;
     }
     return isPublished(master);
+}
+
+QString MasterPublisher::pendingRoute(const Cluster &cluster) const
+{
+    if (const QList<ProxyFacts> wrong = wrongRoutes(cluster); !wrong.isEmpty())
+        return QStringLiteral("%1: %2").arg(wrong.first().name, wrong.first().error);
+    const PublishedMaster wanted{cluster.alias.isEmpty() ? cluster.name : cluster.alias, cluster.master()->key()};
+    const std::lock_guard lock(m_mutex);
+    for (const auto &destination : m_destinations) {
+        if (!isOnDrainedHost(*destination) && destination->spec().serves(wanted.name)
+            && !destination->awaitApplied(wanted, {}))
+            return QStringLiteral("%1 does not lead to %2 yet").arg(destination->spec().name, wanted.master.toString());
+    }
+    return {};
+}
+
+void MasterPublisher::setDrainedHosts(const QStringList &hosts)
+{
+    const std::lock_guard lock(m_mutex);
+    m_drainedHosts = hosts;
+}
+
+bool MasterPublisher::isOnDrainedHost(const DestinationSync &destination) const
+{
+    return m_drainedHosts.contains(destination.spec().host, Qt::CaseInsensitive);
 }
 
 } // namespace baton

@@ -65,8 +65,14 @@ public:
     std::optional<bool> isReader(const QString &name, const InstanceKey &server);
     /// Whether the server is no reader of that master's cluster, and every store and proxy has accepted that.
     bool isDrained(const InstanceKey &master, const InstanceKey &server) const;
+    /// Why a proxy or store may not lead to the cluster's present master yet; empty if all do.
+    QString pendingRoute(const Cluster &cluster) const;
+    /// The proxies on these hosts may be switched off, so their state is neither reported nor waited for. They still get every change.
+    void setDrainedHosts(const QStringList &hosts);
 
 private:
+    bool isOnDrainedHost(const DestinationSync &destination) const;
+
     struct Entry {
         PublishedMaster value;
         Mono since = kNever;      ///< when this node learnt of it
@@ -141,6 +147,7 @@ private:
     HostLookups m_lookups{m_parts.resolve};
     QSet<QString> m_agentWarnings;
     QMap<QString, QString> m_doubts;
+    QStringList m_drainedHosts;
     Mono m_read = kNever;                        ///< when the backend's entries were last asked for with success
     WantedMasters m_wanted, m_wantedWithdrawing; ///< the latter for proxies that withdraw or hold
     std::vector<std::shared_ptr<DestinationSync>> m_destinations;

@@ -255,6 +255,7 @@ Status Notifier::look()
     const QList<Assessment> assessments = m_parts.assessments();
     alerts = withOutages(alerts, assessments, *fleet);
     alerts.insert(routeAlerts(assessments));
+    alerts.insert(drainAlerts(drainTroubles(m_parts.drains(), wall)));
     m_alerts.notePlans(assessments, m_parts.clock.now());
     notices << m_alerts.update(withVerdicts(alerts, assessments), m_parts.clock.now(), wall, after.alerts);
     explainResolutions(notices, *fleet);

@@ -27,6 +27,7 @@ public:
         std::function<QStringList()> allNodes{}; ///< the host names of the raft nodes; empty unless all of them respond
         std::function<QList<Readiness>()> readiness = [] { return QList<Readiness>(); };
         std::function<QList<Assessment>()> assessments = [] { return QList<Assessment>(); };
+        std::function<QList<DrainStatus>()> drains = [] { return QList<DrainStatus>(); };
     };
     struct Options {
         QList<WebhookSpec> webhooks; ///< they stay when it is reconfigured

@@ -62,10 +62,11 @@ struct Arguments {
     bool enableDatabaseUpdate = false;
     bool ignoreRaftSetup = false;
     // Only verbs have these.
-    QString api, auth, authHeader, except, expectedVersion, at, proxy, address;
+    QString api, auth, authHeader, except, expectedVersion, at, proxy, address, drainedHost, dataCenter, expected,
+        parallel;
     QString observe = QStringLiteral("60s"), timeout = QStringLiteral("120s"), database = QStringLiteral("baton_drill");
     bool acceptsLoss = false, force = false, watch = false, evidence = false, switchesBack = false,
-         allowsWriters = false;
+         allowsWriters = false, allowsUnprotected = false;
 
     bool hasConfigAsCommand = false; ///< `config` was given by -c
     bool help = false;               ///< -h or -help was met

@@ -124,7 +124,7 @@ static Status checkCommand(const CommandSpec *spec, const Arguments &arguments, 
     if (settings.raftEnabled && !arguments.ignoreRaftSetup && !(spec && spec->local.alsoWithRaft)) {
         return Error{
             ErrorCode::Forbidden,
-            u"RaftEnabled is set: commands go to the leader, through orchestrator-client or the HTTP API%1. "
+            u"RaftEnabled is set: commands go to the leader, through `baton COMMAND` without -c, orchestrator-client or the HTTP API%1. "
             "-ignore-raft-setup runs them on this node's backend all the same, which the other nodes do not see"_s.arg(
                 routeOf(spec))};
     }

@@ -64,7 +64,7 @@ Result<ConfigFile> prepareConfig(const Arguments &arguments)
     if (!settings.serverAccounts.isEmpty())
         return Error{ErrorCode::Conflict,
                      u"%1 has logins per server, which init cannot extend. "
-                     "Use `baton grants` and `orchestrator-client -c discover`."_s.arg(config.path)};
+                     "Use `baton grants` and `baton discover`."_s.arg(config.path)};
     if (!config.hasLogin() && !settings.isGiven(u"MySQLHostnameResolveMethod"_s))
         settings.mySqlHostnameResolveMethod = u"none"_s;
     settings.discoverByShowSlaveHosts = true;

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 QString usageText()
 {
-    return u"Usage of baton:\n"_s + flagsText();
+    return promptText() + u"\nFlags:\n"_s + flagsText();
 }
 
 static QString usageLine(const CommandSpec &spec)
@@ -38,7 +38,8 @@ static QString usageLines()
 QString promptText()
 {
     return u"Usage:\n"_s + usageLines()
-        + u"  baton help [COMMAND]                list the commands, or explain one\n"
+        + u"  baton COMMAND [SERVER|CLUSTER] ...  run any other command through the service\n"
+          "  baton help [COMMAND]                list the commands, or explain one\n"
           "  baton [-config FILE] -c COMMAND ... run one command on the backend\n"
           "  baton --api URL -c COMMAND ...      ask the service; -h lists its commands\n"_s;
 }
@@ -77,7 +78,7 @@ QString wordHelp(const CommandSpec &spec)
 static QString dailyCommands()
 {
     return u"Commands for daily use:\n"_s + usageLines()
-        + u"\n`baton help COMMAND` explains a command, and `baton help all` lists all. With raft, use orchestrator-client for -c.\n"_s;
+        + u"\n`baton help COMMAND` explains a command, and `baton help all` lists all. With raft, leave out -c.\n"_s;
 }
 
 /// The command's flags with their meanings, and an example.

@@ -306,7 +306,20 @@ void nameLoginFlags(Checkup &checkup)
 
 bool wantsRemedies(const Arguments &arguments)
 {
-    return arguments.positional.mid(1) == QStringList{u"remedies"_s};
+    return arguments.positional.value(1) == u"remedies";
+}
+
+/// The servers of a cluster that the backend knows by that alias or name. Any other `host:port` is a server.
+Result<QStringList> serversOfCluster(const QString &name, const Settings &settings, const CliPorts &ports)
+{
+    const DoctorRecords records(settings, ports.clock.wall());
+    if (const ClusterPtr cluster = records.fleet().findCluster(name))
+        return serverNamesOf(*cluster);
+    if (name.contains(u':'))
+        return QStringList{name};
+    return Error{ErrorCode::NotFound,
+                 u"The backend has no cluster '%1', or cannot be read from here. `baton status` lists the clusters, "
+                 "and -i HOST:PORT names a server."_s.arg(name)};
 }
 
 QStringList defaultSeeds(const Arguments &arguments, const Settings &settings)
@@ -319,16 +332,18 @@ QStringList defaultSeeds(const Arguments &arguments, const Settings &settings)
 
 Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &ports)
 {
-    if (arguments.positional.size() > 1 && !wantsRemedies(arguments))
-        return Error{ErrorCode::InvalidArgument,
-                     u"doctor is followed by flags, `remedies` or `rules`; name a server with -i"_s};
+    const QStringList clusters = arguments.positional.mid(wantsRemedies(arguments) ? 2 : 1);
+    if (clusters.size() + int(arguments.given.contains(u"i")) > 1)
+        return Error{ErrorCode::InvalidArgument, u"doctor takes one cluster, or servers with -i"_s};
     for (const QString &flag : arguments.given) {
         if (!QStringList{u"config"_s, u"i"_s, u"user"_s, u"password-file"_s, u"silence"_s, u"output"_s}.contains(flag))
             return Error{ErrorCode::InvalidArgument, u"doctor does not use -%1; see `baton help doctor`"_s.arg(flag)};
     }
     BATON_TRY(settings, doctorSettings(arguments));
-    const QStringList names =
-        arguments.given.contains(u"i") ? splitInstances(arguments.instance) : defaultSeeds(arguments, settings);
+    BATON_TRY(names,
+              !clusters.isEmpty() ? serversOfCluster(clusters.first(), settings, ports)
+                                  : Result(arguments.given.contains(u"i") ? splitInstances(arguments.instance)
+                                                                          : defaultSeeds(arguments, settings)));
     if (names.isEmpty())
         return Error{ErrorCode::InvalidArgument, u"-i is empty: it names no server"_s};
     QList<InstanceKey> seeds;

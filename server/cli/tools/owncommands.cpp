@@ -163,6 +163,8 @@ WordFunction functionOf(const CommandSpec &spec)
         {"failover", verbs::failover},
         {"rejoin", verbs::change},
         {"rebuild", verbs::change},
+        {"drain", verbs::drain},
+        {"undrain", verbs::undrain},
         {"restart", verbs::restart},
         {"pause", verbs::pause},
         {"resume", verbs::resume},

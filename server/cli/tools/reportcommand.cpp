@@ -151,7 +151,7 @@ Result<QString> recoveryText(Database &database, const Recovery &recovery)
     for (const StepRecord &one : withFailedHooks(steps, log)) {
         const bool isHook = one.step.kind == StepKind::RunHooks;
         timings << u"%1  %2  %3 %4 (%5): %6"_s.arg(
-            toIsoText(one.started), toHumanText(one.took).rightJustified(9), toString(one.step.kind),
+            toIsoText(one.started), toHumanText(one.took).rightJustified(9), stepTitle(toString(one.step.kind)),
             one.step.target.isValid() ? one.step.target.toString() : QString(), toString(one.state),
             isHook ? one.step.hooks : one.outcome.simplified());
     }
@@ -256,9 +256,9 @@ Result<QString> report(const Arguments &arguments, const Settings &settings, con
     one.id = arguments.recovery.toLongLong();
     one.uid = one.id > 0 ? QString() : arguments.recovery;
     if (arguments.recovery.isEmpty() && !cluster)
-        return Error{ErrorCode::NotFound,
-                     u"there is no cluster for '%1'; baton -c clusters-alias lists them"_s.arg(arguments.alias
-                                                                                               + arguments.instance)};
+        return Error{
+            ErrorCode::NotFound,
+            u"there is no cluster for '%1'; baton status lists them"_s.arg(arguments.alias + arguments.instance)};
     BATON_TRY(recoveries, cluster ? recoveriesOf(*database, *cluster) : RecoveryTable(*database).list(one));
     if (!cluster && recoveries.isEmpty())
         return Error{ErrorCode::NotFound, u"there is no recovery '%1'; give its ID or UID"_s.arg(arguments.recovery)};
@@ -286,11 +286,14 @@ Result<QString> report(const Arguments &arguments, const Settings &settings, con
 
 } // namespace
 
-int runReport(const Arguments &arguments, const Settings &settings, const Streams &streams, const CliPorts &ports)
+int runReport(const Arguments &typed, const Settings &settings, const Streams &streams, const CliPorts &ports)
 {
+    Arguments arguments = typed;
+    if (arguments.positional.size() == 2 && arguments.alias.isEmpty())
+        arguments.alias = arguments.positional.takeLast();
     const QStringList subjects{arguments.alias, arguments.instance, arguments.recovery};
     if (arguments.positional.size() != 1 || subjects.count(QString()) != 2) {
-        streams.err << u"Usage: baton report -alias CLUSTER | -i SERVER | -recovery ID [-anonymize] [-config FILE]\n"_s;
+        streams.err << u"Usage: baton report CLUSTER | -i SERVER | -recovery ID [-anonymize] [-config FILE]\n"_s;
         return kExitUsage;
     }
     const Result<QString> text = report(arguments, settings, ports);

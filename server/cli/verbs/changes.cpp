@@ -19,6 +19,11 @@ QString commandOf(const Call &call)
     return QString::fromLatin1(call.spec.word.command);
 }
 
+QString unprotectedQuery(const Call &call)
+{
+    return call.arguments.allowsUnprotected ? u"allow-unprotected=1"_s : QString();
+}
+
 /// The client's flags for the operand and the destination.
 Result<QStringList> targetFlags(Service &service, const Call &call)
 {
@@ -99,7 +104,7 @@ Result<int> change(Call &call)
 {
     BATON_TRY(service, Service::find(call));
     BATON_TRY(flags, targetFlags(service, call));
-    const QString query = call.arguments.force ? u"force=true"_s : QString();
+    const QString query = call.arguments.force ? u"force=true"_s : unprotectedQuery(call);
     const Result<QJsonObject> planned = service.plan(commandOf(call), flags, query);
     if (!planned) {
         // The service names the flag of `-c`. In advice to use another command, it stays.
@@ -172,13 +177,13 @@ Result<int> restart(Call &call)
     }
     if (arguments.switchesBack)
         flags << u"-switch-back"_s;
-    BATON_TRY(plan, service.plan(commandOf(call), flags));
+    BATON_TRY(plan, service.plan(commandOf(call), flags, unprotectedQuery(call)));
     call.json.insert(u"plan", plan);
     call.say(plan.value(u"text").toString());
     if (arguments.dryRun)
         return kExitDone;
     BATON_CHECK(call.confirm());
-    BATON_TRY(response, service.carryOut(commandOf(call), flags, plan));
+    BATON_TRY(response, service.carryOut(commandOf(call), flags, plan, unprotectedQuery(call)));
     BATON_TRY(job, service.followJob(response[u"Details"]));
     call.json.insert(u"result", job);
     if (!job[u"leftUndone"].toArray().isEmpty())
@@ -192,7 +197,7 @@ Result<int> pause(Call &call)
     if (const Result<Duration> length = parseSimpleDuration(duration); !length)
         return call.failure(kExitUsage, u"--duration: "_s + length.error().message);
     QStringList flags{u"-reason"_s, reason.isEmpty() ? u"no reason given"_s : reason};
-    if (const QString user = qEnvironmentVariable("SUDO_USER", qEnvironmentVariable("USER")); !user.isEmpty())
+    if (const QString user = invokingUser(); !user.isEmpty())
         flags << u"-owner"_s << user;
     if (!duration.isEmpty())
         flags << u"-duration"_s << duration;

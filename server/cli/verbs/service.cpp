@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/verbs/service.h"
 
+#include "model/planning/changes/changetext.h"
 #include "model/text/quotedtext.h"
 #include "server/client/clientcommands.h"
 #include "server/client/clienttls.h"
@@ -47,26 +48,6 @@ void addLogin(QProcessEnvironment &environment, const Settings &settings)
     }
     if (!settings.sslCaFile.isEmpty() && !environment.contains(u"ORCHESTRATOR_SSL_CA_FILE"_s))
         environment.insert(u"ORCHESTRATOR_SSL_CA_FILE"_s, settings.sslCaFile);
-}
-
-/// The configuration's login goes only to the address that the configuration names.
-Result<QProcessEnvironment> environmentFor(const Arguments &arguments)
-{
-    QProcessEnvironment environment = clientEnvironment();
-    const bool isNamed = !arguments.config.isEmpty();
-    if (!arguments.api.isEmpty() || (!isNamed && !environment.value(u"ORCHESTRATOR_API"_s).isEmpty()))
-        return environment;
-    // Secrets that only the service's environment has are no obstacle.
-    Draft draft = readSettings(isNamed ? QStringList{arguments.config} : QStringList(), environment);
-    if (isNamed && draft.isIncomplete)
-        BATON_CHECK(draft.verdict());
-    const Settings &settings = draft.settings;
-    if (!settings.listenSocket.isEmpty() && settings.httpAdvertise.isEmpty())
-        return Error{ErrorCode::InvalidArgument,
-                     u"The service listens on ListenSocket. Give the URL of its proxy with --api."_s};
-    environment.insert(u"ORCHESTRATOR_API"_s, configuredEndpoints(settings).join(u' '));
-    addLogin(environment, settings);
-    return environment;
 }
 
 /// The leader, or else any node that runs: one without a quorum can say so.
@@ -122,6 +103,26 @@ QString withoutService(const Call &call)
 
 } // namespace
 
+/// The configuration's login goes only to the address that the configuration names.
+Result<QProcessEnvironment> environmentFor(const QString &config, const QString &api)
+{
+    QProcessEnvironment environment = clientEnvironment();
+    const bool isNamed = !config.isEmpty();
+    if (!api.isEmpty() || (!isNamed && !environment.value(u"ORCHESTRATOR_API"_s).isEmpty()))
+        return environment;
+    // Secrets that only the service's environment has are no obstacle.
+    Draft draft = readSettings(isNamed ? QStringList{config} : QStringList(), environment);
+    if (isNamed && draft.isIncomplete)
+        BATON_CHECK(draft.verdict());
+    const Settings &settings = draft.settings;
+    if (!settings.listenSocket.isEmpty() && settings.httpAdvertise.isEmpty())
+        return Error{ErrorCode::InvalidArgument,
+                     u"The service listens on ListenSocket. Give the URL of its proxy with --api."_s};
+    environment.insert(u"ORCHESTRATOR_API"_s, configuredEndpoints(settings).join(u' '));
+    addLogin(environment, settings);
+    return environment;
+}
+
 QProcessEnvironment withLocalService(QProcessEnvironment environment, const QStringList &words,
                                      const QStringList &configFiles)
 {
@@ -172,7 +173,7 @@ Service::Service(Call &call, const ClientArguments &login, const QSslConfigurati
 Result<Service> Service::find(Call &call)
 {
     const Arguments &arguments = call.arguments;
-    BATON_TRY(environment, environmentFor(arguments));
+    BATON_TRY(environment, environmentFor(arguments.config, arguments.api));
     QStringList flags{u"-api"_s, arguments.api};
     if (!arguments.auth.isEmpty())
         flags << u"-b"_s << arguments.auth;
@@ -219,6 +220,12 @@ Result<QJsonValue> Service::get(const QString &path)
     return ask(path, "GET", false);
 }
 
+Result<QJsonValue> Service::getFromLeader(const QString &path)
+{
+    m_endpoint = m_caller->chooseEndpoint().valueOr(m_endpoint);
+    return get(path);
+}
+
 Result<QJsonValue> Service::send(const QString &command, const QStringList &flags, const QString &query)
 {
     BATON_TRY(path, requestOf(command, flags, query));
@@ -240,7 +247,8 @@ void Service::sayProgress(const QString &hash, qint64 seconds)
     QStringList running;
     for (const QJsonValue step : get(u"v2/plan/"_s + encoded(hash)).valueOr({})[0][u"steps"].toArray()) {
         if (step[u"state"] == u"started"_s)
-            running << u"%1 %2 %3"_s.arg(step[u"kind"].toString(), nameOf(step[u"target"]), step[u"hooks"].toString())
+            running << u"%1 %2 %3"_s
+                           .arg(stepTitle(step[u"kind"].toString()), nameOf(step[u"target"]), step[u"hooks"].toString())
                            .simplified();
     }
     m_call->say(u"After %1 s: %2"_s.arg(seconds).arg(running.isEmpty() ? u"still running"_s : running.join(u", ")));

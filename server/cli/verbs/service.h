@@ -18,6 +18,10 @@ public:
 
     /// A request below /api that only reads. A response with the code ERROR is an error, here and below.
     Result<QJsonValue> get(const QString &path);
+    /// The same at whichever node leads by now.
+    Result<QJsonValue> getFromLeader(const QString &path);
+    /// A request below /api that can be repeated without harm.
+    Result<QJsonValue> post(const QString &path, bool isChange) { return ask(path, "POST", isChange); }
     /// Sends the request of one of the client's commands, with its flags.
     Result<QJsonValue> send(const QString &command, const QStringList &flags, const QString &query = {});
     /// The plan of such a command.
@@ -47,6 +51,9 @@ private:
 /// default port, it gets the addresses, CA and login of the configuration. Without `configFiles`, that is the usual one.
 QProcessEnvironment withLocalService(QProcessEnvironment environment, const QStringList &words,
                                      const QStringList &configFiles = {});
+
+/// The environment in which the client finds the service as a verb does. `config` and `api` are the values of those flags.
+Result<QProcessEnvironment> environmentFor(const QString &config, const QString &api);
 
 /// A name as a part of a path.
 QString encoded(const QString &name);

@@ -3,11 +3,13 @@
 #include "model/api/wholecommands.h"
 #include "model/durability/protection.h"
 #include "model/json/jsontext.h"
+#include "model/text/printable.h"
 #include "server/cli/verbs/service.h"
 #include "server/core/clock.h"
 
 #include <QTextStream>
 #include <cstdio>
+#include <sys/ioctl.h>
 #include <thread>
 #include <unistd.h>
 
@@ -27,7 +29,8 @@ const QStringList &stateNames()
 /// The responses that describe all clusters, each by the cluster's name.
 struct Overview {
     QHash<QString, QJsonValue> readiness, published; ///< the latter by alias
-    QHash<QString, QStringList> jobs;
+    QHash<QString, QStringList> jobs, drains;
+    QSet<QString> drainedServers;
 };
 
 Result<Overview> readOverview(Service &service)
@@ -43,6 +46,13 @@ Result<Overview> readOverview(Service &service)
     for (const QJsonValue job : service.get(u"v2/jobs"_s).valueOr({}).toArray()) {
         if (QStringList{u"running"_s, u"paused"_s, u"scheduled"_s}.contains(job[u"state"].toString()))
             all.jobs[job[u"cluster"].toString()] << job[u"line"].toString();
+    }
+    for (const QJsonValue drain : service.get(u"v2/drains"_s).valueOr({}).toArray()) {
+        for (const QJsonValue part : drain[u"state"] == u"ended"_s ? QJsonArray() : drain[u"clusters"].toArray()) {
+            all.drains[part[u"cluster"].toString()] << drain[u"line"].toString();
+            for (const QJsonValue server : drain[u"isInForce"].toBool() ? part[u"servers"].toArray() : QJsonArray())
+                all.drainedServers << server.toString();
+        }
     }
     return all;
 }
@@ -81,6 +91,7 @@ QJsonObject clusterStatus(const Overview &all, const QJsonValue &info, const QJs
             {u"published"_s, nameOf(all.published.value(alias)[u"master"])},
             {u"routes"_s, all.published.value(alias)[u"routes"].toObject()},
             {u"jobs"_s, QJsonArray::fromStringList(all.jobs.value(alias))},
+            {u"drains"_s, QJsonArray::fromStringList(all.drains.value(alias.isEmpty() ? name : alias))},
             {u"problems"_s, problems}};
 }
 
@@ -149,6 +160,12 @@ Result<QJsonObject> readCluster(Service &service, const QString &name)
         if (instance && key.toString() != master)
             servers << serverStatus(*instance, master, readers, detached[u"role"].toString());
     }
+    for (QJsonValueRef server : servers) {
+        QJsonObject row = server.toObject();
+        if (all.drainedServers.contains(row.value(u"server").toString()))
+            row.insert(u"role", QString(row.value(u"role").toString() + u", drained"_s));
+        server = row;
+    }
     status.insert(u"servers", servers);
     return status;
 }
@@ -185,22 +202,58 @@ Result<QJsonObject> readFleet(Service &service)
     return QJsonObject{{u"state"_s, clusters.at(0)[u"state"].toString(u"WARNING"_s)}, {u"clusters"_s, clusters}};
 }
 
+/// Broken at spaces; none for an empty text.
+QStringList indentedLines(const QString &text, qsizetype columns)
+{
+    QStringList lines;
+    for (const QString &word : text.split(u' ', Qt::SkipEmptyParts)) {
+        if (lines.isEmpty() || lines.last().size() + 1 + word.size() > columns)
+            lines << u" "_s;
+        lines.last() += u' ' + word;
+    }
+    return lines;
+}
+
+/// Unlimited if the output is no terminal.
+qsizetype terminalColumns()
+{
+    winsize size{};
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-vararg)
+    return ::ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col
+                                                                             : std::numeric_limits<qsizetype>::max();
+}
+
+/// If a terminal is too narrow for the table, the last two columns go below each row, in full.
 QStringList fleetLines(const QJsonArray &clusters)
 {
-    constexpr qsizetype kLongest = 70;
+    constexpr qsizetype kLongest = 70, kShortColumns = 4;
     if (clusters.isEmpty())
         return {u"Baton knows no cluster yet. Add one with baton init."_s};
     QList<QStringList> rows{u"STATE,CLUSTER,MASTER,SERVERS,FAILOVER,NOTE"_s.split(u',')};
+    QList<QStringList> below{{}};
     for (const QJsonValue one : clusters) {
-        const QString note = one[u"problems"][0].toString(one[u"jobs"][0].toString());
+        const QString note = one[u"problems"][0].toString(one[u"jobs"][0].toString(one[u"drains"][0].toString()));
+        const QString failover = one[u"statement"][u"summary"].toVariant().toStringList().join(u' ');
         rows << QStringList{one[u"state"].toString(),
                             one[u"cluster"].toString(),
                             one[u"master"].toString(),
                             QString::number(one[u"size"].toInt()),
-                            one[u"statement"][u"summary"].toVariant().toStringList().join(u' '),
+                            failover,
                             note.size() > kLongest ? note.left(kLongest) + u"..."_s : note};
+        below << QStringList{failover, note};
     }
-    return tableLines(rows);
+    const QStringList wide = tableLines(rows);
+    const qsizetype columns = terminalColumns();
+    if (std::ranges::all_of(wide, [columns](const QString &line) { return line.size() <= columns; }))
+        return wide;
+    rows.first().resize(kShortColumns);
+    QStringList lines;
+    for (const QString &row : tableLines(rows)) {
+        lines << row;
+        for (const QString &text : below.takeFirst())
+            lines << indentedLines(printable(text), columns);
+    }
+    return lines;
 }
 
 QStringList clusterLines(const QJsonObject &status)
@@ -227,7 +280,7 @@ QStringList clusterLines(const QJsonObject &status)
         if (route->toString().isEmpty())
             lines << (isMasterUp ? u"%1 leads to %2."_s : u"%1 is set to %2."_s).arg(route.key(), target);
     }
-    lines << status[u"jobs"].toVariant().toStringList();
+    lines << status[u"jobs"].toVariant().toStringList() << status[u"drains"].toVariant().toStringList();
     for (const QJsonValue problem : status[u"assessment"][u"problems"].toArray()) {
         if (problem[u"code"] != u"job-paused"_s && problem[u"code"] != u"not-protected"_s) // these are shown above
             lines << u"Problem: "_s + withWholeCommands(problem[u"text"].toString());

@@ -59,6 +59,11 @@ int run(Function function, const CommandSpec &spec, const Arguments &arguments, 
     return code;
 }
 
+QString invokingUser()
+{
+    return qEnvironmentVariable("SUDO_USER", qEnvironmentVariable("USER"));
+}
+
 QStringList tableLines(const QList<QStringList> &rows)
 {
     QStringList lines(rows.size());

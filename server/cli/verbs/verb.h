@@ -45,11 +45,16 @@ Result<int> explain(Call &call);
 /// switchover, rejoin and rebuild
 Result<int> change(Call &call);
 Result<int> failover(Call &call);
+Result<int> drain(Call &call);
+Result<int> undrain(Call &call);
 Result<int> restart(Call &call);
 Result<int> pause(Call &call);
 Result<int> resume(Call &call);
 Result<int> prepare(Call &call);
 Result<int> drill(Call &call);
+
+/// The user who has typed the command, also through sudo; may be empty.
+QString invokingUser();
 
 /// Lines with aligned columns.
 QStringList tableLines(const QList<QStringList> &rows);

@@ -29,6 +29,8 @@ inline constexpr QLatin1StringView kPausesUnder("baton/pauses/");
 /// Before `id-` and the id of the first job that was stored there, or before a slot number that an earlier version chose.
 inline constexpr QLatin1StringView kJobsUnder("baton/jobs/");
 
+/// Before a drain's id, which a slash and a server's name may follow.
+inline constexpr QLatin1StringView kDrainsUnder("baton/drains/");
 inline constexpr QLatin1StringView kBrakeUnder("baton/brake/");
 inline constexpr QLatin1StringView kEngagedKey("baton/brake/engaged");
 inline constexpr QLatin1StringView kReleasedKey("baton/brake/released");
@@ -88,6 +90,7 @@ inline constexpr std::array kRecordKinds{
     RecordKind{kImportedUnder,         true,      true,     Expiry::WhenServerIsForgotten},
     RecordKind{kPausesUnder,           true,      true,     Expiry::WhenPauseHasEnded},
     RecordKind{kJobsUnder,             true,      false,    Expiry::WhenJobHasEnded},
+    RecordKind{kDrainsUnder,           true,      true,     Expiry::WhenEmpty}, // a restore stops them
     RecordKind{kEngagedKey,            true,      false,    Expiry::Never},
     RecordKind{kReleasedKey,           true,      false,    Expiry::Never},
     RecordKind{kReleasedClustersUnder, true,      false,    Expiry::WhenBrakeIsReleased},

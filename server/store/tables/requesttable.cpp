@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/tables/requesttable.h"
 
+#include "model/planning/changes/changetext.h"
 #include "model/planning/changes/rejoining.h"
 #include "server/store/raft/storecommands.h"
 #include "server/store/recoveries/recoveryquestions.h"
@@ -35,8 +36,8 @@ QStringList troublesOf(const QList<StepRecord> &steps)
     for (const StepRecord &one : steps) {
         if (one.state == StepState::Failed
             && (one.step.onFailure != OnFailure::Continue || one.step.text == kUntilItApplies))
-            troubles
-                << QStringLiteral("%1 %2: %3").arg(toString(one.step.kind), one.step.target.toString(), one.outcome);
+            troubles << QStringLiteral("%1 %2: %3")
+                            .arg(stepTitle(toString(one.step.kind)), one.step.target.toString(), one.outcome);
     }
     return troubles;
 }

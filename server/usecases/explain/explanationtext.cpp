@@ -170,7 +170,7 @@ QString summaryText(const Explanation &told, const Assessment &assessment)
     if (!told.ofCluster)
         return u"Nothing is wrong with %1."_s.arg(told.server->key().toString());
     return u"Nothing is wrong in cluster %1."_s.arg(told.cluster->name)
-        + (told.silenced.isEmpty() ? QString() : u" Servers that are in downtime or ignored do not count."_s);
+        + (told.silenced.isEmpty() ? QString() : u" Servers that are in downtime, drained or ignored do not count."_s);
 }
 
 QString outcomeText(const Recovery &recovery)

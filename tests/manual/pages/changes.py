@@ -102,3 +102,12 @@ class DiscoveryPage(Changing):
         self.baton.write_config()
         self.baton.api("reload-configuration")
         self.show("api/cluster/shop", until='[1,"north","neutral"]\n[2,"north","prefer"]\n[3,"south","must_not"]')
+
+
+class Drain(Lossless):
+    page = "drain.md"
+
+    def test_the_master_is_drained_and_undrained(self):
+        self.set_rule("n2", "prefer")
+        self.show("drain", has="safe to switch off")
+        self.show("undrain", has="Done")

@@ -112,7 +112,7 @@ class FailoverPage(OnMySql):
     def test_one_failover(self):
         self.show_state("status", "db2:3306 takes over, and no acknowledged write is lost")
         self.fail_over()
-        self.assertRegex(self.show("journalctl", until="db2:3306 took over"), "(?s)drain db2.*point-to db3.*set-writeable db2")
+        self.assertRegex(self.show("journalctl", until="db2:3306 took over"), "(?s)apply relay log db2.*point-to db3.*set-writeable db2")
 
 
 class AddingReplicas(OnMySql):

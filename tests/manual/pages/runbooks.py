@@ -158,7 +158,7 @@ class NotProtected(OnMySql):
         self.sb.master.sql("CREATE DATABASE alone")
         self.show_state("status shop", "commits alone", code=1)
         for server in ("db2:3306", "db3:3306"):
-            self.succeed(f"orchestrator-client -c start-replica -i {server}")
+            self.succeed(f"baton start-replica {server}")
         self.show_state("status", "OK")
 
 
@@ -175,7 +175,7 @@ class SplitBrain(OnMySql):
         self.show("set-read-only")
         self.sb.master.sql("SET GLOBAL read_only = 0")
         self.wait(lambda: not self.baton.instance("n1")["ReadOnly"], process.HANG_LIMIT, "db1 is not seen writable")
-        self.show("-c fence")
+        self.show("baton fence")
         self.assertFalse(any(map(servers.writeable, self.sb.nodes)))
         self.show("unfence")
         self.assertEqual([node.name for node in self.sb.nodes if servers.writeable(node)], ["n2"])
@@ -191,7 +191,7 @@ class ReplicaDown(OnMySql):
         self.show("begin-downtime")
         self.sb.fault("n3", "start")
         self.await_acknowledgers("n2", "n3")
-        self.succeed("orchestrator-client -c end-downtime -i db3:3306")
+        self.succeed("baton end-downtime db3:3306")
         self.wait(lambda: self._run("baton status")[0] == 0, process.HANG_LIMIT, "shop is not OK")
 
 
@@ -221,8 +221,9 @@ class MasterRestarted(OnMySql):
         self.restarter = Restarter(self.sb)
         return super().configured() | {"RestartServerProcesses": [self.restarter.hook]}
 
-    def test_a_switchover_a_pause_and_a_job(self):
-        self.show("switchover", has="The master is now db2")
+    def test_a_drain_a_pause_and_a_job(self):
+        self.show("drain", has="safe to switch off")
+        self.succeed("baton undrain db1:3306 --yes")
         self.await_acknowledgers("n1", "n3")
         self.succeed("baton switchover shop --to db1:3306 --yes")
         self.await_acknowledgers("n2", "n3")
@@ -236,8 +237,8 @@ class MasterRestarted(OnMySql):
         self.assertTrue(servers.writeable(self.sb.master))
         with self.restarter:
             self._run("baton restart shop --to db2:3306 --expect-version 8.4.3 --yes")
-        self.show("job -job 1", has="and not 8.4.3", code=1)
-        self.succeed("orchestrator-client -c abort-job -job 1")
+        self.show("job 1", has="and not 8.4.3", code=1)
+        self.succeed("baton abort-job 1")
 
 
 class WrongRoute(OnMySql, BehindHaProxy):

@@ -63,5 +63,5 @@ class Rehearsed(Scenario):
         self.wait_printed("has stopped applying", "explain", "-i", n3.address)
         said = self.command("explain", "-i", n3.address)
         error = "Duplicate entry" if self.kind.family == "mariadb" else "failed executing transaction"
-        for words in (error, f"start-replica -i {n3.address}", f"baton rebuild {n3.address}"):
+        for words in (error, f"start-replica {n3.address}", f"baton rebuild {n3.address}"):
             self.assertIn(words, said)

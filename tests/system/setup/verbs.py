@@ -286,7 +286,7 @@ class FollowingAdvice(WithVerbs):
     def test_a_split_brain(self):
         lone = self.sb.node("n3")
         lone.sql(f"STOP {self.kind.replica_word}; RESET {self.kind.replica_word} ALL; SET GLOBAL read_only = OFF")
-        self.await_output(f"Next: Keep the master that .*set-read-only -i {lone.address}", "explain", "shop")
+        self.await_output(f"Next: Keep the master that .*set-read-only {lone.address}", "explain", "shop")
         self.baton.api(f"set-read-only/{lone.host}/{lone.port}")
         self.verb(0, "rejoin", lone.address, "--to", self.sb.master.address, "--yes")
         self.await_ok()
@@ -371,7 +371,7 @@ class SkippedTransactions(WithVerbs):
         self.await_output("not protected: .* has skipped.*\n.*does not replace it", "status", "shop")
         self.sb.fault("n1", "kill9")
         self.await_refusal("has skipped")
-        for command in re.findall("`orchestrator-client (-c untag .*)`", self.verb(1, "explain", "shop")):
+        for command in re.findall("`baton (untag .*)`", self.verb(1, "explain", "shop")):
             subprocess.run([self.baton.binary, "--api", self.baton.settings["ListenAddress"], *shlex.split(command)], check=True,
                            timeout=LIMIT, stdout=subprocess.DEVNULL)
         self.assertTrue(self.baton.wait_recovered("n1")["IsSuccessful"])

@@ -5,6 +5,7 @@
 #include "server/api/httpservice.h"
 #include "server/config/settings.h"
 #include "server/ha/backendlease.h"
+#include "server/usecases/drainbook.h"
 #include "server/usecases/jobbook.h"
 #include "tests/unit/api/markstore.h"
 #include "tests/unit/api/rawclient.h"
@@ -30,11 +31,12 @@ struct ServiceFixture {
             change(options);
         if (prepare)
             prepare(*this);
-        service = std::make_unique<HttpService>(
-            HttpPorts{fleet,    discovery, history, node,      clock,   policy,     store.marking, &leadership,
-                      &records, &servers,  &names,  &metrics,  &reload, recovering, changing,      nullptr,
-                      nullptr,  {},        &curves, &settings, {},      &jobs},
-            options);
+        service =
+            std::make_unique<HttpService>(HttpPorts{fleet,         discovery,   history,  node,     clock,   policy,
+                                                    store.marking, &leadership, &records, &servers, &names,  &metrics,
+                                                    &reload,       recovering,  changing, nullptr,  nullptr, {},
+                                                    &curves,       &settings,   {},       &jobs,    {},      &drains},
+                                          options);
         const Status status = service->listen();
         if (!status.ok())
             qFatal("%s", qPrintable(status.error().message));
@@ -135,6 +137,16 @@ struct ServiceFixture {
                   [this] { return fleet.fleet(); },
                   [this] { return leads.load(); }},
                  {Policy(), true}};
+    DrainBook drains{{clock,
+                      *store.database,
+                      jobLog,
+                      jobAudit,
+                      {},
+                      [this] { return fleet.fleet(); },
+                      [this] { return leads.load(); },
+                      [this] { return jobs.rules(); },
+                      [] { return BatonHosts(); },
+                      [](const ChangeOrder &) { return Result<Plan>(Plan()); }}};
     ReloadTwin reload;
     RecoveryByHand *recovering = nullptr; ///< set it in `prepare`
     ChangesByHand *changing = nullptr;    ///< this one, too

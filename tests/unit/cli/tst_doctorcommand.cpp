@@ -111,7 +111,8 @@ private Q_SLOTS:
             {u"-i ,"_s, u"-i is empty"_s},
             {u"-alias shop"_s, u"does not use -alias"_s},
             {u"-jsno"_s, u"no flag -jsno"_s},
-            {u"db1"_s, u"with -i"_s},
+            {u"db1"_s, u"no cluster 'db1'"_s},
+            {u"shop -i db1"_s, u"one cluster, or servers with -i"_s},
         };
         for (const auto &[words, error] : requests) {
             QCOMPARE(p.run(u"-user u "_s + words), kExitUnknown);

@@ -158,11 +158,12 @@ private Q_SLOTS:
         QTest::newRow("no words") << none << 0 << u"Usage:"_s << none << none;
         QTest::newRow("unknown flag") << u"-colour red"_s << 2 << none
                                       << u"there is no flag -colour\nbaton -h lists the flags\n"_s << none;
-        QTest::newRow("-h") << u"-h"_s << 0 << none << u"Usage of baton"_s << none;
+        QTest::newRow("-h") << u"-h"_s << 0 << none << u"Usage:\n  baton status"_s << none;
         QTest::newRow("a word nobody knows")
             << u"hepl"_s << 2 << none << u"There is nothing called 'hepl'; did you mean help?\nUsage:"_s << none;
-        QTest::newRow("a command without -c")
-            << u"topology"_s << 2 << none << u"Commands follow -c: baton -c topology"_s << none;
+        QTest::newRow("a command behind a flag")
+            << u"-quiet topology"_s << 2 << none
+            << u"topology must be the first word, or follow -c: baton -c topology"_s << none;
         QTest::newRow("a word too many") << u"http now"_s << 2 << none << u"http is followed by flags, not by 'now'"_s
                                          << none;
         QTest::newRow("a reason without quotes") << u"-c begin-downtime -reason b c"_s << 2 << none

@@ -5,6 +5,7 @@
 #include "server/cli/arguments/arguments.h"
 #include "server/client/clientarguments.h"
 #include "server/client/clientcommands.h"
+#include "server/client/clientwords.h"
 #include <QProcess>
 
 namespace baton::test {
@@ -16,7 +17,9 @@ Result<ChangeOrder> parsePrinted(const AdvisedCommand &command)
     QStringList words = QProcess::splitCommand(shellLine(command).replace(u'\'', u'"'));
     const auto keyOf = [](const QString &name) { return InstanceKey::parse(name).valueOr({}); };
     const Error unknown{ErrorCode::NotFound, u"no such command: "_s + shellLine(command)};
-    if (words.takeFirst() == u"baton") {
+    words.removeFirst();
+    const std::optional<ClientWords> client = asClientWords(words);
+    if (!client) {
         BATON_TRY(given, parseArguments(words));
         const CommandSpec *verb = findVerb(given.positional.value(0));
         if (!verb)
@@ -24,11 +27,11 @@ Result<ChangeOrder> parsePrinted(const AdvisedCommand &command)
         return ChangeOrder{QString::fromLatin1(verb->word.command), keyOf(given.positional.value(1)),
                            keyOf(given.destination)};
     }
-    BATON_TRY(given, parseClientArguments(words, {}));
+    BATON_TRY(given, parseClientArguments(client->words, {}));
     const CommandSpec *spec = findClientCommand(given.command);
     if (!spec)
         return unknown;
-    return ChangeOrder{QString::fromLatin1(spec->name), keyOf(given.instance), keyOf(given.destination)};
+    return ChangeOrder{QString::fromLatin1(spec->name), keyOf(given.instance + given.alias), keyOf(given.destination)};
 }
 
 QString runPrinted(MemoryService &service, const AdvisedCommand &command)

@@ -163,9 +163,9 @@ private Q_SLOTS:
         using State = ThreadState;
         row("it replicates", State::Running, State::Running, "", "", {text("Nothing is wrong")});
         row("an applier's error", State::Running, State::Stopped, "", "Duplicate entry",
-            {text("has stopped applying what db1:3301 writes: Duplicate entry"), text("start-replica -i db2:3302"),
+            {text("has stopped applying what db1:3301 writes: Duplicate entry"), text("baton start-replica db2:3302"),
              text("baton rebuild db2:3302")});
-        row("stopped by somebody", State::Stopped, State::Stopped, "", "", {text("start-replica -i db2:3302")});
+        row("stopped by somebody", State::Stopped, State::Stopped, "", "", {text("baton start-replica db2:3302")});
         row("the logs are gone", State::Stopped, State::Running, "Got fatal error 1236 from master", "",
             {text("baton rebuild db2:3302")});
         row("it is kept out", State::Other, State::Running, "Access denied for user 'repl'", "",

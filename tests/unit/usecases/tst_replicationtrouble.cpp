@@ -34,19 +34,19 @@ private Q_SLOTS:
         };
         row("well", [](Replication &) {}, {}, {});
         row("its IO thread is stopped", receiver(ThreadState::Stopped, 0, {}),
-            u"r1:3306 receives nothing from m:3306"_s, u"start-replica -i r1:3306"_s);
+            u"r1:3306 receives nothing from m:3306"_s, u"baton start-replica r1:3306"_s);
         row("it connects", receiver(ThreadState::Other, 0, {}), {}, {});
         row("it cannot connect", receiver(ThreadState::Other, 2003, u"error connecting to master"_s),
             u"error connecting to master (error 2003)"_s, u"tries again by itself"_s);
         row("it lacks the master's key",
             receiver(ThreadState::Other, 2061, u"Authentication requires secure connection."_s), u"(error 2061)"_s,
-            u"start-replica -i r1:3306"_s);
+            u"baton start-replica -i r1:3306"_s);
         row("the master has purged what it needs",
             receiver(ThreadState::Stopped, 13114, u"Got fatal error 1236 from source"_s), u"stopped receiving"_s,
             u"baton rebuild r1:3306"_s);
         row(
             "its SQL thread is stopped", [](Replication &link) { link.sqlThread = ThreadState::Stopped; },
-            u"applies nothing of what m:3306 writes"_s, u"start-replica -i r1:3306"_s);
+            u"applies nothing of what m:3306 writes"_s, u"baton start-replica r1:3306"_s);
         row(
             "a transaction cannot be applied",
             [](Replication &link) {
@@ -57,7 +57,7 @@ private Q_SLOTS:
             u"Duplicate entry (error 1062)"_s, u"baton rebuild r1:3306"_s);
         row(
             "it is detached", [](Replication &link) { link.master.host = u"//m"_s; }, u"is detached"_s,
-            u"reattach-replica -i r1:3306"_s);
+            u"baton reattach-replica -i r1:3306"_s);
     }
     void theCommandThatMendsItIsNamed()
     {

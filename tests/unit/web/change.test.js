@@ -107,9 +107,21 @@ test('every entry of a menu leads to an endpoint', () => {
   const catalogue = readdirSync('model/api').map(file => readFileSync(`model/api/${file}`, 'utf8')).join();
   const servers = [server('b', 'a'), server('b', 'a', { ReplicationIOThreadState: 0, IsDowntimed: true, DowntimeReason: 'lost-in-recovery' }),
     server('a', '', { IsLastCheckValid: false, Replicas: [key('b')] }), server('b', 'a', { ReplicationSQLThreadState: 0, LastSQLError: '1062' })];
-  for (const kind of servers.flatMap((one, index) => menuOf(one, index > 0, servers[0])).filter(one => !one.startsWith('move'))) {
+  for (const kind of servers.flatMap((one, index) => menuOf(one, { isLocked: index > 0, isDrained: index > 0 }, servers[0])).filter(one => !one.startsWith('move'))) {
     const values = { owner: 'o', reason: 'r', duration: '1h', rule: 'prefer' };
-    const [name, ...rest] = actionPath(serverAction(kind, key('b'), cluster('a')), values)?.split('/') ?? [];
+    const [name, ...rest] = actionPath(serverAction(kind, key('b'), cluster('a')), values)?.split('?')[0].split('/') ?? [];
     assert.match(catalogue, new RegExp(`"/api/${name}(/:\\w+){${rest.length}}"`), kind);
   }
+});
+
+test('a drain that ends the protection is confirmed by name, with its reason', async () => {
+  const part = { cluster: 'shop', servers: ['b:3306'], why: null, changes: [wording('Switch over.')], notes: [wording('It commits alone.')] };
+  const preview = { hash: 'one', why: null, clusters: [part], danger: { ...wording('Not protected.'), name: 'b:3306' } };
+  const { change, confirmed, shown } = await begin('drain', [[/plan=1/, preview]]);
+  assert.match(shown(), /Switch over.*It commits alone.*Reason.*Not protected/);
+  await change.confirm({ reason: 'a&b', owner: 'ann' });
+  assert.deepEqual(confirmed(), []);
+  await change.confirm({ reason: 'a&b', owner: 'ann', name: 'b:3306' });
+  assert.match(confirmed()[0], /^drain\?server=b%3A3306&allow-unprotected=1&confirm=one&id=.*&reason=a%26b&owner=ann$/);
+  assert.equal(change.phase, 'closed');
 });

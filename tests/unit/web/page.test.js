@@ -177,3 +177,14 @@ test('a tree has each server once, below its master, despite loops and orphans',
   }
   assert.deepEqual(buildTree([server('a', 'b', { ReadOnly: false }), server('b', 'a')]).map(root => root.name), ['a:3306']);
 });
+
+test('a cluster shows its drains, and calls only a safe one safe', async () => {
+  const drain = { kind: 'host', name: 'b', owner: 'ann', reason: 'kernel', state: 'draining', isInForce: true, why: null,
+    clusters: [{ cluster: 'a', servers: ['b:3306'], why: { code: 'any', args: [], text: 'It still acknowledges.' } }] };
+  const page = open('cluster/a:3306', { 'v2/drains': [drain] });
+  assert.match(await page.run(), /drained.*Drains.*not safe to switch off.*ann: kernel.*It still acknowledges.*Undrain/);
+  page.responses['v2/drains'] = [{ ...drain, state: 'safe' }];
+  assert.match(await page.run(), /"safe to switch off/);
+  page.responses['v2/drains'] = [{ ...drain, state: 'ended', isInForce: false }];
+  assert.doesNotMatch(await page.run(), /Drains|drained/);
+});

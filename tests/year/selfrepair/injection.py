@@ -38,7 +38,7 @@ def step_in(text: str, step: str) -> re.Match[str] | None:
     """The first line of a log that reports that step. Its group is the step's server."""
     if step == "rejoin":
         return re.search(r'asks for "rejoin -i (\S+:\d+)\b.*\n', text)
-    name = r"Undo [a-z-]+" if step == "undo" else re.escape(step)
+    name = {"undo": "Undo [a-z -]+", "drain": "apply relay log"}.get(step, re.escape(step))
     return re.search(rf"^\S+ \S+ [A-Z]+ (?:Recovery \d+: )?{name} (\S+:\d+): .*\n", text, re.MULTILINE)
 
 

@@ -42,8 +42,8 @@ class Rounds(unittest.TestCase):
             self.assertFalse(spares_the_master(read(text)), text)
 
     def test_a_rollback_is_told_from_the_step_that_it_undoes(self) -> None:
-        log = ("2026-01-01 10:00:00 INFO Recovery 3: Undo drain db3:3306: nothing to undo\n"
-               "2026-01-01 10:00:01 INFO Recovery 4: drain db2:3306: everything received is applied (8.4 ms)\n")
+        log = ("2026-01-01 10:00:00 INFO Recovery 3: Undo apply relay log db3:3306: nothing to undo\n"
+               "2026-01-01 10:00:01 INFO Recovery 4: apply relay log db2:3306: everything received is applied (8.4 ms)\n")
         self.assertEqual((step_in(log, "undo")[1], step_in(log, "drain")[1]), ("db3:3306", "db2:3306"))
         self.assertIsNone(step_in(log, "point-to"))
 

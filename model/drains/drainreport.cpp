@@ -1,0 +1,184 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/drains/drainreport.h"
+
+#include "model/assessment/preview.h"
+#include "model/base/jsonarray.h"
+#include "model/drains/drainorder.h"
+#include "model/jobs/job.h"
+
+#include <algorithm>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QList<Wording> changeWordings(const DrainedCluster &cluster)
+{
+    QList<Wording> wordings;
+    for (const ChangeOrder &order : cluster.changes)
+        wordings.append({order.command == u"relocate" ? QStringView(u"drain-move") : u"drain-switchover",
+                         {order.server.toString(), order.destination.toString()}});
+    return wordings;
+}
+
+QStringList namesOfKeys(const QList<InstanceKey> &keys)
+{
+    QStringList names;
+    for (const InstanceKey &key : keys)
+        names << key.toString();
+    return names;
+}
+
+QJsonObject drainedClusterJson(const DrainedCluster &cluster)
+{
+    return {{u"cluster"_s, cluster.title},
+            {u"servers"_s, QJsonArray::fromStringList(namesOfKeys(cluster.servers))},
+            {u"state"_s, QStringList{u"working"_s, u"blocked"_s, u"done"_s}.at(int(cluster.state))},
+            {u"why"_s, wordingJson(cluster.why)},
+            {u"changes"_s, arrayOf(changeWordings(cluster), wordingJson)},
+            {u"notes"_s, arrayOf(cluster.notes, wordingJson)}};
+}
+
+/// Without the clusters that only wait for their turn, of which there may be hundreds.
+QStringList reasonLines(const DrainStatus &status)
+{
+    QStringList lines{status.drain.ended == Wall{} ? toText(status.why) : status.drain.leftUndone};
+    for (const DrainedCluster &cluster : status.drain.ended == Wall{} ? status.clusters : QList<DrainedCluster>()) {
+        if (!cluster.why.code.isEmpty() && cluster.why.code != u"drain-queued")
+            lines << u"%1: %2"_s.arg(cluster.title, toText(cluster.why));
+    }
+    lines.removeAll(QString());
+    return lines;
+}
+
+QString previewText(const DrainStatus &preview)
+{
+    QStringList lines{u"Plan for a drain of "_s + titleOf(preview.drain.selection)};
+    const auto add = [&lines](const QString &before, const QList<Wording> &wordings) {
+        for (const Wording &one : wordings) {
+            if (!one.code.isEmpty())
+                lines << before + toText(one);
+        }
+    };
+    for (const DrainedCluster &cluster : preview.clusters) {
+        lines << u"%1: %2"_s.arg(cluster.title, namesOfKeys(cluster.servers).join(u", ")).trimmed();
+        add(u"  "_s, changeWordings(cluster));
+        if (cluster.changes.isEmpty() && cluster.why.code.isEmpty())
+            add(u"  "_s, {{u"drain-no-move"}});
+        add(u"  Warning: "_s, cluster.notes);
+        add(u"  Blocked: "_s, {cluster.why});
+    }
+    add(u"Warning: "_s, preview.notes);
+    add(u"Blocked: "_s, {preview.why});
+    return lines.join(u'\n');
+}
+
+} // namespace
+
+QString stateText(const DrainStatus &status)
+{
+    if (status.drain.ended != Wall{})
+        return u"ended"_s;
+    if (status.state == DrainState::Blocked)
+        return u"blocked"_s;
+    if (!status.drain.isInForce())
+        return u"returning"_s;
+    return status.state == DrainState::Done ? u"safe"_s : u"draining"_s;
+}
+
+QString drainLine(const DrainStatus &status)
+{
+    const Drain &drain = status.drain;
+    QString state = stateText(status);
+    if (drain.isInForce())
+        state = status.state == DrainState::Done ? u"safe to switch off"_s : u"not safe, "_s + state;
+    else if (status.state == DrainState::Blocked && drain.ended == Wall{})
+        state = u"undrained, but not back in service"_s;
+    return u"Drain of %1 by %2 (%3): %4."_s.arg(titleOf(drain.selection), authorText(drain.owner), drain.reason, state);
+}
+
+QJsonObject toJson(const DrainStatus &status, Wall now)
+{
+    const Drain &drain = status.drain;
+    const QStringList reasons = reasonLines(status);
+    return {{u"id"_s, drain.id},
+            {u"kind"_s, toString(drain.selection.kind)},
+            {u"name"_s, drain.selection.name},
+            {u"owner"_s, drain.owner},
+            {u"reason"_s, drain.reason},
+            {u"began"_s, toIsoText(drain.began)},
+            {u"expectSeconds"_s, qint64(drain.expected / 1s)},
+            {u"parallel"_s, drain.parallel},
+            {u"state"_s, stateText(status)},
+            {u"isInForce"_s, drain.isInForce()},
+            {u"isOverdue"_s, drain.isOverdue(now)},
+            {u"why"_s, wordingJson(status.why)},
+            {u"leftUndone"_s, drain.leftUndone},
+            {u"clusters"_s, arrayOf(status.clusters, drainedClusterJson)},
+            {u"line"_s, drainLine(status)},
+            {u"reasons"_s, QJsonArray::fromStringList(reasons)},
+            {u"text"_s, (QStringList{drainLine(status)} + reasons).join(u"\n  ")}};
+}
+
+QJsonObject drainPreviewJson(const DrainStatus &preview, const QStringList &lackingConsent)
+{
+    QJsonObject json = toJson(preview, preview.drain.began);
+    for (const QStringView member : {QStringView(u"id"), {u"state"}, {u"line"}, {u"reasons"}})
+        json.remove(member);
+    const bool movesMaster = std::ranges::any_of(preview.drain.servers, &DrainedServer::mayMove);
+    const Wording danger{!lackingConsent.isEmpty() ? u"ends-protection" : movesMaster ? u"stops-writes" : u""};
+    json.insert(u"hash", hashOf(preview));
+    json.insert(u"notes", arrayOf(preview.notes, wordingJson));
+    json.insert(u"unprotected", QJsonArray::fromStringList(lackingConsent));
+    json.insert(u"danger", dangerJson(danger, preview.drain.selection.name));
+    json.insert(u"text", previewText(preview));
+    return json;
+}
+
+QHash<QString, QList<ClusterProblem>> drainProblems(const QList<DrainStatus> &drains, Wall now)
+{
+    QHash<QString, QList<ClusterProblem>> problems;
+    for (const DrainStatus &status : drains) {
+        const Drain &drain = status.drain;
+        const QString name = drain.selection.name, arguments = shellArguments(drain.selection);
+        for (const DrainedCluster &cluster : drain.ended == Wall{} ? status.clusters : QList<DrainedCluster>()) {
+            const bool isBlocked = cluster.state == DrainState::Blocked;
+            if (isBlocked || (status.state == DrainState::Blocked && !status.why.code.isEmpty()))
+                problems[cluster.name].append({ClusterState::Warning,
+                                               {drain.isInForce() ? u"drain-not-safe" : u"undrain-blocked", {name}},
+                                               cluster.servers,
+                                               isBlocked ? cluster.why : status.why});
+            if (drain.isOverdue(now))
+                problems[cluster.name].append({ClusterState::Warning,
+                                               {u"drain-overdue", {name, toHumanText(drain.expected)}},
+                                               cluster.servers,
+                                               {u"end-or-extend-drain", {arguments}}});
+        }
+    }
+    return problems;
+}
+
+QList<DrainTrouble> drainTroubles(const QList<DrainStatus> &drains, Wall now)
+{
+    QList<DrainTrouble> unsafe, stopped, overdue;
+    for (const DrainStatus &status : drains) {
+        const Drain &drain = status.drain;
+        const QString title = titleOf(drain.selection), why = reasonLines(status).join(u' ');
+        if (!drain.isInForce())
+            continue;
+        if (drain.wasSafe && status.state != DrainState::Done)
+            unsafe.append({u"unsafe"_s, u"It is no longer safe to switch off %1. %2"_s.arg(title, why)});
+        else if (!drain.stop.isEmpty())
+            stopped.append({u"stopped"_s, u"It is not safe to switch off %1. %2"_s.arg(title, why)});
+        else if (drain.isOverdue(now))
+            overdue.append({u"overdue"_s,
+                            toText(Wording{u"drain-overdue", {title, toHumanText(drain.expected)}}) + u' '
+                                + toText(Wording{u"end-or-extend-drain", {shellArguments(drain.selection)}})});
+    }
+    return unsafe + stopped + overdue;
+}
+
+} // namespace baton
