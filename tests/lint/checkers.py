@@ -62,7 +62,8 @@ def actionlint(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem
 
 def ansible_lint(_sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:
     folder = "resources/samples/ansible"
-    argv = ["env", "LC_ALL=C.UTF-8", find_program("ansible-lint"), "--offline", "--nocolor", "--strict", "--project-dir=.", "site.yml"]
+    argv = ["env", "LC_ALL=C.UTF-8", find_program("ansible-lint"), "--offline", "--nocolor", "--strict", "--project-dir=.",
+            "site.yml", "patch.yml"]
     return run_checker(argv, folder, root / folder)
 
 

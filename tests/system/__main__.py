@@ -39,10 +39,10 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "policies", "semisyncfacts",
-        "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins")
+        "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins", "draining")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing", "durability", "repairing")
 PUBLISHING = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging", "wrongroutes", "proxyfaults",
-              "drilling", "sites")
+              "drilling", "sites", "patching")
 PUBLISHING_SLOWLY = ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
@@ -51,7 +51,7 @@ _BY_SERVER = ("discovery", "asking", "logs", "inventory", "killing", "hanging", 
               "matching", "channels",
               "splitbrain", "serversettings", "membership", "doctor",
               "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
-              "histories", "allclear", "policies", "semisyncfacts")
+              "histories", "allclear", "policies", "semisyncfacts", "draining")
 SHORTER = {"mariadb": ("killing", "hanging", "allclear", *SWIFT),
            # To Baton it differs from MariaDB 10.11 only in how a hung receiver is stopped.
            "mariadb118": ("discovery", "inventory", "killing", "hanging", "mistaking", "semisync", "trusting", "moving", "switching", "returning",
