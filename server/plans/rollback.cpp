@@ -53,6 +53,11 @@ static QString describeFailedUndo(const Plan &plan, const Step &step, const Step
               .arg(repair, server);
 }
 
+static QString undoLine(const Step &step, const QString &outcome)
+{
+    return QStringLiteral("Undo %1 %2: %3").arg(stepTitle(toString(step.kind)), step.target.toString(), outcome);
+}
+
 void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
 {
     const StepState was = record.state;
@@ -84,8 +89,7 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
         undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan), guardOfUndo());
     if (was == StepState::Started)
         resumeOthers(record);
-    note(QStringLiteral("Undo %1 %2: %3")
-             .arg(stepTitle(toString(record.step.kind)), record.step.target.toString(), outcome.text));
+    note(undoLine(record.step, outcome.text));
     if (!outcome.status.ok() || outcome.isIncomplete)
         m_unrestored.prepend(record);
     if (!outcome.status.ok()) {

@@ -87,6 +87,19 @@ class Jobs(InBrowser):
             self.open("cluster/alias/shop")
         self.page.see(".card", "Rolling restart 1", "aborted")
 
+    def test_a_replica_is_drained_and_undrained(self):
+        self.open(f"cluster/instance/{self.key('n1')}")
+        self.page.see("h1", "shop")
+        self.baton.api(f"drain?server={self.baton.address('n2')}&reason=kernel&allow-unprotected=1")
+        self.wait(lambda: self.baton.get("v2/drains")[0]["state"] == "safe", 60, "the drain is not safe")
+        self.page.see(".card", "kernel", "safe to switch off")
+        self.page.see("main", f"{self.baton.address('n3')} takes over")
+        self.page.screenshot("drain")
+        self.page.press("Undrain")
+        self.page.press("Undrain")
+        self.page.gone("dialog")
+        self.wait(lambda: self.baton.get("v2/drains")[0]["state"] == "ended", 60, "the drain has not ended")
+
 
 class Page(InBrowser):
     def test_a_master_dies(self):

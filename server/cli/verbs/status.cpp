@@ -242,7 +242,7 @@ QStringList fleetLines(const QJsonArray &clusters)
                             note.size() > kLongest ? note.left(kLongest) + u"..."_s : note};
         below << QStringList{failover, note};
     }
-    const QStringList wide = tableLines(rows);
+    QStringList wide = tableLines(rows);
     const qsizetype columns = terminalColumns();
     if (std::ranges::all_of(wide, [columns](const QString &line) { return line.size() <= columns; }))
         return wide;

@@ -20,6 +20,8 @@ class Draining(WithVerbs):
         old.fault("stop")
         self.await_output("drained", "status", "shop")
         self.verb(0, "status", "shop")
+        # With --no-defaults, MySQL ignores what was persisted.
+        old.argv = [word.replace("--no-defaults", "--defaults-file=/dev/null") for word in old.argv]
         old.fault("start")
         if not self.kind.name.startswith("mariadb"):
             self.assertFalse(acknowledges(old), "the persisted setting has not survived the restart")
