@@ -175,6 +175,7 @@ def examples(commands: Commands):
 def refusals(commands: Commands):
     tested = {words.split()[0] for words, _ in EXAMPLES} | TESTED_IN_UNITS
     tested |= {"active-nodes", "dump-config", "explain", "readiness", "replication-analysis", "which-api"}
+    tested.add("drains")  # needs a leader, which this service is not: see system/switchover/draining.py
     before = commands.get("all-instances")
     for side, names in commands.names.items():
         wrong = [] if len(names) > 100 else [f"the help lists only {len(names)} commands"]

@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Drains on real servers, through the verbs."""
 
+import json
+
 from .. import servers
 from ..raft.electing import Grouped
 from ..setup.verbs import LIMIT, WithVerbs
@@ -52,6 +54,7 @@ class TwoServers(WithVerbs):
         self.assertTrue(servers.writeable(old))
         self.verb(0, "drain", old.address, "--yes", "--allow-unprotected")
         self.assertEqual(self.record("n2")["phase"], "alone")
+        self.assertEqual(json.loads(self.verb(0, "drains", "--json")), self.baton.get("v2/drains"))
         old.fault("stop")
         new.sql("CREATE DATABASE alone")
         old.fault("start")
