@@ -12,6 +12,7 @@ while, with a simulator of its own, because the speed of a shared machine varies
 import contextlib
 import itertools
 import operator
+import os
 import statistics
 import sys
 import time
@@ -25,6 +26,7 @@ from ._viewers import console_seconds, console_starter, web_seconds
 
 NAME = "bench-scale"
 PATIENCE = 300
+MOST_LOAD = 0.75  # of the cores; the simulators need the rest
 BASE_PORTS = itertools.cycle(range(25001, 27001, 20))
 ROWS = {"discovered": "first start until all are probed, s", "restarted": "restart until all are probed, s (30)",
         "interval": "interval between probes, p99, s (5.3)", "cores": "Baton's CPU, cores",
@@ -63,6 +65,9 @@ def cores_used(seconds, *pids):
 
 def ratios(baton, previous, options):
     """Both keep probing throughout. Their failovers alternate, and are repeated more often because they vary more."""
+    if sum(cores_used(options.seconds, baton.pid, previous.pid)) > MOST_LOAD * len(os.sched_getaffinity(0)):
+        tell("no ratios, because the two would compete for this machine's cores: use --release, or fewer servers")
+        return {}
     figures = medians(options, lambda: {"cores_ratio": operator.truediv(*cores_used(options.seconds, baton.pid, previous.pid)),
                                         "memory_ratio": resident_megabytes(baton.pid) / resident_megabytes(previous.pid)})
     outages = [(failover_milliseconds(baton), failover_milliseconds(previous)) for _ in range(3 * options.n)]
