@@ -125,6 +125,7 @@ baton_add_library(baton_model
     planning/mixedlinks.cpp
     planning/switchover/heldtraffic.cpp
     planning/switchover/masterswitch.cpp
+    planning/switchover/switchcandidates.cpp
     planning/failover/orderedrecovery.cpp
     planning/failover/masterrepair.cpp
     planning/failover/lossestimate.cpp

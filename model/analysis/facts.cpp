@@ -256,7 +256,7 @@ void countReplica(const Server &replica, const Policy &policy, Facts &facts)
 }
 
 /// Facts that need all replicas: what they have in common, and least and greatest values.
-void summarize(const QList<ServerPtr> &replicas, Facts &facts)
+void summarize(const Server &source, const QList<ServerPtr> &replicas, Facts &facts)
 {
     std::set<std::pair<int, int>> versions;
     bool mySql = true, mariaDb = true, binlogServers = true;
@@ -280,10 +280,11 @@ void summarize(const QList<ServerPtr> &replicas, Facts &facts)
     facts.mariaDbGtidImmediateTopology = any && mariaDb;
     facts.binlogServerImmediateTopology = any && binlogServers;
     facts.countDistinctMajorVersionsLoggingReplicas = int(versions.size());
-    // A drain excuses a replica only while its source works.
+    // A drain excuses a replica only while its source works, or if a repair moves it away from a drained source.
     const bool works = facts.lastCheckValid && !(facts.isMaster && facts.isReadOnly);
-    const auto isExcused = [works](const ServerPtr &one) {
-        return one->marks.downtime || (works && isExcusedByDrain(*one));
+    const auto isExcused = [&](const ServerPtr &one) {
+        return one->marks.downtime || (works && isExcusedByDrain(*one))
+            || (isExcusedByDrain(source) && hasMissedSwitchover(*one));
     };
     facts.allReplicasDowntimed = !replicas.isEmpty() && std::ranges::all_of(replicas, isExcused);
 }
@@ -349,7 +350,7 @@ Facts countFacts(const Cluster &cluster, const Server &server, const ClusterFact
             !lacks.isEmpty() && !replica->marks.downtime)
             facts.incompleteReplicas << QStringLiteral("%1 (%2)").arg(replica->key().toString(), lacks);
     }
-    summarize(replicas, facts);
+    summarize(server, replicas, facts);
     return facts;
 }
 

@@ -138,7 +138,9 @@ bool isOnlyOfDrainedServers(const Cluster &cluster, const Finding &finding)
     if (!server || replicas.isEmpty()
         || !std::ranges::all_of(replicas, [](const ServerPtr &one) { return isExcusedByDrain(*one); }))
         return false;
-    return server->observation.valid() ? finding.replicasDowntimed : isExcusedByDrain(*server) && !finding.actionable;
+    return server->observation.valid()
+        ? finding.replicasDowntimed
+        : isExcusedByDrain(*server) && (!finding.actionable || finding.replicasDowntimed);
 }
 
 /// The analysis is silent about a master without replicas, and about ignored hosts.

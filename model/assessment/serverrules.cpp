@@ -8,6 +8,7 @@
 #include "model/durability/serverrecord.h"
 #include "model/gtid/transactions.h"
 #include "model/text/quotedtext.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/lineage.h"
 #include "model/topology/skippedtransactions.h"
 
@@ -96,17 +97,23 @@ std::optional<ClusterProblem> replicationProblem(const Cluster &cluster, const S
     return withRebuild(problem);
 }
 
-void addReplica(const Explanation &told, const Server &replica, Found &found)
+void addErrant(const Server &replica, Found &found)
 {
     const Instance &instance = replica.instance;
-    if (const std::optional<ClusterProblem> problem = replicationProblem(*told.cluster, replica))
-        (replica.depth == 1 ? found.missingReplicas : found.independent) << *problem;
     const auto namesErrant = [&instance](const ClusterProblem &one) {
         return one.what.code == u"old-master-written" && one.servers.contains(instance.key);
     };
     if (replica.observation.valid() && !instance.gtidErrant.isEmpty()
         && std::ranges::none_of(found.independent, namesErrant))
         found.independent << warningAbout(replica, u"errant", {instance.gtidErrant}, {u"ask-doctor"});
+}
+
+void addReplica(const Explanation &told, const Server &replica, Found &found)
+{
+    const Instance &instance = replica.instance;
+    if (const std::optional<ClusterProblem> problem = replicationProblem(*told.cluster, replica))
+        (replica.depth == 1 ? found.missingReplicas : found.independent) << *problem;
+    addErrant(replica, found);
     if (replica.observation.past.startsWritable && told.protection && told.protection->isWanted())
         found.independent << warningAbout(replica, u"starts-writable", {}, {u"configure-read-only"});
     if (const qint64 lag = instance.lagSeconds.value_or(0);
@@ -216,6 +223,8 @@ void addMembers(const Explanation &told, Found &found)
         if (instance.isReplica() && hasSkipped(*server))
             found.independent << warningAbout(*server, u"skipped", {skippedText(*server)},
                                               {u"rebuild-or-compare", {untagLine(*server)}});
+        if (instance.isReplica() && isExcusedByDrain(*server) && !server->marks.downtime)
+            addErrant(*server, found);
         if (told.silenced.contains(server->key()))
             continue;
         if (instance.isReplica())

@@ -6,6 +6,7 @@
 #include "model/durability/eligibility.h"
 #include "model/readiness/readiness.h"
 #include "model/text/nearestword.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/semisyncdefects.h"
 
 #include <algorithm>
@@ -214,7 +215,7 @@ std::vector<Subject> subjectsOf(const Overview &all, const ServerConfigs &config
                 checks, kUnreachableRule, key,
                 {QStringLiteral("Baton cannot query it, so it is not checked and cannot take part in a failover."),
                  error.isEmpty() ? QStringLiteral("Check that it is running and reachable.") : remedyOf({error}),
-                 server->marks.downtime ? CheckSeverity::Info : CheckSeverity::Critical});
+                 server->marks.downtime || isExcusedByDrain(*server) ? CheckSeverity::Info : CheckSeverity::Critical});
         } else if (server->instance.isBinlogServer()) {
             continue;
         } else if (config == configs.cend() || config->variables.isEmpty()) {

@@ -129,7 +129,8 @@ private:
         for (const ServerPtr &server : std::as_const(servers)) {
             QList<InstanceKey> above = mastersAbove(m_fleet, server->key());
             const bool staysDown = !server->observation.valid() && (isOff(*server) || server->marks.downtime);
-            if (above.isEmpty() || above.first() == master || !m_off.contains(above.first()) || staysDown)
+            if (above.isEmpty() || above.first() == master || !m_off.contains(above.first()) || staysDown
+                || hasMissedSwitchover(*server)) // a repair moves that one
                 continue;
             above.removeIf([this](const InstanceKey &key) { return m_off.contains(key) || isInDrainNow(key); });
             if (Wording obstacle = apply({u"relocate"_s, server->key(), above.value(0, master)});

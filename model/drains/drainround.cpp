@@ -155,8 +155,9 @@ private:
     /// What must still happen once nothing is left to move.
     Wording findAwaited()
     {
-        for (const auto check : {&ClusterRound::awaitHooks, &ClusterRound::awaitMaster, &ClusterRound::awaitPolicy,
-                                 &ClusterRound::awaitSemiSync, &ClusterRound::awaitRoutes}) {
+        for (const auto check :
+             {&ClusterRound::awaitHooks, &ClusterRound::awaitMaster, &ClusterRound::awaitRepair,
+              &ClusterRound::awaitPolicy, &ClusterRound::awaitSemiSync, &ClusterRound::awaitRoutes}) {
             if (Wording awaited = (this->*check)(); !awaited.code.isEmpty())
                 return awaited;
         }
@@ -183,6 +184,16 @@ private:
             return {u"server-down", name};
         const bool hasMoved = m_mover.isValid() && m_master->instance.readOnly && !m_master->instance.belongsToGroup();
         return hasMoved ? Wording{u"master-read-only", name} : Wording();
+    }
+
+    Wording awaitRepair()
+    {
+        for (const ServerPtr &server : m_cluster.servers) {
+            if (hasMissedSwitchover(*server) && server->observation.valid() && !m_off.contains(server->key())
+                && m_off.contains(server->instance.replication.master))
+                return {u"drain-below-old-master", {server->key().toString()}};
+        }
+        return {};
     }
 
     Wording awaitPolicy()

@@ -87,6 +87,8 @@ QList<TagChange> drainTagChanges(const QList<DrainStatus> &drains, const FleetSn
         const DrainPhase phase = nextPhase(*server, wanted);
         set(kDrainedFromTag, nextSite(*server, wanted, fleet, policy));
         set(kDrainTag, toString(phase));
+        if (server->observation.valid() && !masterAfterMissedSwitchover(fleet, *server))
+            set(kMissedSwitchoverTag, {});
         if (wanted.isUnprotected && !allowsUnprotected(*server))
             set(kUnprotectedTag, kDrainHolder.toString());
         else if ((phase == DrainPhase::None || wanted.isMaster) && tagValueOf(*server, kUnprotectedTag) == kDrainHolder)
@@ -98,9 +100,9 @@ QList<TagChange> drainTagChanges(const QList<DrainStatus> &drains, const FleetSn
 bool hasDrainTags(const Server &server)
 {
     return !server.marks.tags.isEmpty()
-        && std::ranges::any_of(
-            std::array{kDrainTag, kUnprotectedTag, kDrainedFromTag, kWasAcknowledgingTag, kPersistedTag},
-            [&server](QStringView tag) { return server.marks.tags.contains(tag.toString()); });
+        && std::ranges::any_of(std::array{kDrainTag, kUnprotectedTag, kDrainedFromTag, kMissedSwitchoverTag,
+                                          kWasAcknowledgingTag, kPersistedTag},
+                               [&server](QStringView tag) { return server.marks.tags.contains(tag.toString()); });
 }
 
 } // namespace baton

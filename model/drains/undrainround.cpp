@@ -8,6 +8,7 @@
 #include "model/durability/protection.h"
 #include "model/publishing/readers.h"
 #include "model/topology/drainedservers.h"
+#include "model/topology/fleetquestions.h"
 
 namespace baton {
 
@@ -30,6 +31,8 @@ Wording awaitReplication(const Cluster &cluster, const Server &server, const Dra
     const ServerPtr source = cluster.find(link.master);
     if (!source)
         return {};
+    if (masterAfterMissedSwitchover(view.fleet, server))
+        return {u"drain-below-old-master", name};
     // Somebody may have stopped it on purpose, so Baton does not start it.
     if (link.ioThread == ThreadState::Stopped || link.sqlThread == ThreadState::Stopped)
         return {u"undrain-stopped", name};
@@ -67,6 +70,8 @@ Wording awaitService(const Cluster &cluster, const Server &server, const DrainVi
         return {u"undrain-semi-sync", name};
     if (awaitsPolicy(cluster, server, view.rules.policy))
         return {u"drain-awaits-protection"};
+    if (isExcusedByDrain(server) && !server.instance.gtidErrant.isEmpty() && hasHandedOver(cluster, server))
+        return {u"undrain-errant", name};
     const bool mayRead = view.rules.publishesReaders && server.key() != master->key()
         && !isExcludedFromReads(cluster, server, {view.rules.policy.reasonableLagSeconds});
     return mayRead && !view.isReader(cluster, server.key()) ? Wording{u"undrain-reader", name} : Wording();
@@ -112,7 +117,7 @@ DrainStatus nextUndrainRound(const DrainStatus &before, const DrainView &view)
         cluster.waitsSince =
             earlier != before.clusters.cend() && earlier->why == cluster.why ? earlier->waitsSince : view.now;
         const bool needsPerson = cluster.why.code == u"undrain-stopped" || cluster.why.code == u"undrain-detached"
-            || cluster.why.code == u"remedy";
+            || cluster.why.code == u"undrain-errant" || cluster.why.code == u"remedy";
         if (cluster.why.code.isEmpty())
             cluster.state = DrainState::Done;
         else if (needsPerson && view.now - cluster.waitsSince > kTimeForRepair)

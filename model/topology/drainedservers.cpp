@@ -55,6 +55,20 @@ bool isUnprotectedOnPurpose(const FleetSnapshot &fleet, const Cluster &cluster)
         || std::ranges::any_of(cluster.servers, [](const ServerPtr &one) { return allowsUnprotected(*one); });
 }
 
+bool hasMissedSwitchover(const Server &replica)
+{
+    const QString former = tagValueOf(replica, kMissedSwitchoverTag);
+    return !former.isEmpty() && former == replica.instance.replication.master.toString();
+}
+
+ServerPtr masterAfterMissedSwitchover(const FleetSnapshot &fleet, const Server &replica)
+{
+    const ClusterPtr cluster = hasMissedSwitchover(replica) ? fleet.clusterOf(replica.key()) : nullptr;
+    const ServerPtr master = cluster ? fleet.find(cluster->master()->key()) : nullptr;
+    return master && master->key() != replica.instance.replication.master && master->key() != replica.key() ? master
+                                                                                                            : nullptr;
+}
+
 bool mayCrossSites(const Cluster &cluster, const InstanceKey &master, const InstanceKey &wanted)
 {
     const ServerPtr destination = cluster.find(wanted);

@@ -39,6 +39,13 @@ constexpr QStringView kDrainedFromTag = u"baton-drained-from";
 /// Whether a switchover may ignore both `PreventCross…` keys: out of a drained data centre, or back to it. `wanted` may be invalid.
 bool mayCrossSites(const Cluster &cluster, const InstanceKey &master, const InstanceKey &wanted);
 
+/// A switchover has left this drained replica below the old master, because it was off. The value is that master.
+constexpr QStringView kMissedSwitchoverTag = u"baton-missed-switchover";
+/// Whether it has that tag, and still replicates from the server that it names.
+bool hasMissedSwitchover(const Server &replica);
+/// The master below which Baton has yet to move such a replica; null for all other servers.
+ServerPtr masterAfterMissedSwitchover(const FleetSnapshot &fleet, const Server &replica);
+
 /// Empty without that tag.
 QString tagValueOf(const Server &server, QStringView tag);
 

@@ -548,6 +548,7 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
         return cannotPlan(u"has-source", QStringLiteral("%1 replicates from %2; this recovery is for masters"),
                           {failed.toString(), c.failed->instance.replication.master.toString()});
     }
+    BATON_CHECK(checkIsNotAloneForDrain(c));
     c.candidates = rankCandidates(cluster, failed, policy, terms);
     BATON_TRY(successor, chooseSuccessor(c));
     c.successor = successor.server;

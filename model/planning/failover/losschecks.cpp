@@ -4,6 +4,7 @@
 
 #include "model/durability/serverrecord.h"
 #include "model/planning/completehistory.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/skippedtransactions.h"
 
 namespace baton {
@@ -113,6 +114,16 @@ QString whyUnproven(const FailoverCase &c)
         return u"%1 lacks %2 that %3 had committed"_s.arg(successor, transactionsText(c.more.transactions),
                                                           c.failed->key().toString());
     return {};
+}
+
+Status checkIsNotAloneForDrain(FailoverCase c)
+{
+    const DurabilityRecord *record = durabilityOf(*c.failed);
+    if (c.terms.acceptsLoss || !record || record->phase != DurabilityPhase::Alone
+        || std::ranges::none_of(c.replicas, [](const ServerPtr &one) { return mayBeSwitchedOff(*one); }))
+        return Done{};
+    c.last = lastCommitOf(c.cluster, *c.failed);
+    return c.last.doubt.isEmpty() ? Done{} : checkProof(c);
 }
 
 Status checkLoss(const FailoverCase &c)

@@ -12,4 +12,8 @@ QString whyUnproven(const FailoverCase &failover);
 /// The refusals of a failover because of lost writes. None applies if an operator accepts the loss.
 Status checkLoss(const FailoverCase &failover);
 
+/// Refuses a master that commits alone beside a drained replica. It comes before the choice of a candidate, whose refusal would advise an
+/// undrain that does not help.
+Status checkIsNotAloneForDrain(FailoverCase failover);
+
 } // namespace baton

@@ -10,6 +10,7 @@
 #include "model/planning/failover/restartingreplicas.h"
 #include "model/planning/failover/stragglers.h"
 #include "model/planning/repair/repairplan.h"
+#include "model/topology/drainedservers.h"
 
 namespace baton {
 
@@ -85,6 +86,8 @@ RepairNeed repairNeedOf(const FleetSnapshot &fleet, const Server &server, const 
         if (const ServerPtr successor = masterMissedBy(fleet, server))
             return needOf(Move, successor);
     }
+    if (const ServerPtr master = masterAfterMissedSwitchover(fleet, server); master && master->observation.valid())
+        return needOf(MoveAfterSwitchover, master);
     const ServerPtr source = fleet.find(instance.replication.master);
     const bool hasLiveSource = source && source->observation.valid() && !isLostInRecovery(source->marks);
     if (hasLiveSource && isDisconnectedByTest(server))

@@ -10,11 +10,12 @@ namespace baton {
 /// What Baton does by itself so that a server replicates, or has the settings that a plan meant it to have.
 enum class RepairKind {
     None,
-    Rejoin,           ///< a replaced master is back
-    Move,             ///< a replica has missed a failover
-    RestartAfterTest, ///< an IO thread has not reconnected after Baton restarted it as a test
-    ActivateSemiSync, ///< an IO thread connected before semi-sync was enabled on its server
-    Stored,           ///< its record has a PendingRepair
+    Rejoin,              ///< a replaced master is back
+    Move,                ///< a replica has missed a failover
+    MoveAfterSwitchover, ///< a drained replica was off during a switchover
+    RestartAfterTest,    ///< an IO thread has not reconnected after Baton restarted it as a test
+    ActivateSemiSync,    ///< an IO thread connected before semi-sync was enabled on its server
+    Stored,              ///< its record has a PendingRepair
     Reconnect,     ///< under a policy: an IO thread waits for its next attempt, has given up, or has a dead connection
     ResetRelayLog, ///< under a policy: its relay log may be damaged
 };

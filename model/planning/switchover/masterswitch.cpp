@@ -8,15 +8,14 @@
 #include "model/planning/acknowledgersteps.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/channels.h"
-#include "model/planning/failover/caughtup.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/singlemaster.h"
+#include "model/planning/switchover/switchcandidates.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/drainedservers.h"
 #include "model/topology/groups.h"
 #include "model/topology/replicationfilters.h"
 #include "model/topology/skippedtransactions.h"
-#include "model/topology/stalledreplicas.h"
 
 #include <algorithm>
 
@@ -41,89 +40,6 @@ struct Handover {
     /// before the successor's first.
     QList<InstanceKey> needed{};
 };
-
-/// Why a replica cannot take over from a master that lives; empty when it can.
-QString obstacleOf(const Candidate &candidate, const Policy &policy, bool forced)
-{
-    const Server &server = *candidate.server;
-    const Instance &instance = server.instance;
-    const Replication &link = instance.replication;
-    if (!candidate.eligible)
-        return candidate.why;
-    if (server.marks.inMaintenance && !forced)
-        return QStringLiteral("it is in maintenance");
-    if (link.ioThread != ThreadState::Running || link.sqlThread != ThreadState::Running)
-        return QStringLiteral("its replication does not run");
-    if (instance.isStalled())
-        return describeStall(instance).chopped(1);
-    if (link.sqlDelay > 0)
-        return QStringLiteral("it is delayed by %1 s on purpose").arg(link.sqlDelay);
-    if (forced)
-        return {};
-    const qint64 lag = instance.lagSeconds.value_or(0);
-    if (lag > policy.reasonableMaintenanceLagSeconds)
-        return QStringLiteral(
-                   "it lags %1 s, and more than %2 s are too many (ReasonableMaintenanceReplicationLagSeconds)")
-            .arg(lag)
-            .arg(policy.reasonableMaintenanceLagSeconds);
-    if (!instance.gtidErrant.isEmpty())
-        return QStringLiteral("it has transactions of its own, which would go to every server: %1")
-            .arg(instance.gtidErrant);
-    return {};
-}
-
-/// Under a durability policy. Binlog filters that every replica has are taken to be the master's too.
-bool filtersOutWrites(const Server &replica, const Server &master, const QList<Candidate> &all)
-{
-    const auto logsEverything = [](const Candidate &one) { return !one.server->observation.past.filtersBinlog; };
-    return durabilityOf(master)
-        && (replica.instance.skipsMarkedEvents
-            || (replica.observation.past.filtersBinlog && std::ranges::any_of(all, logsEverything)));
-}
-
-QString filterText(const Server &replica)
-{
-    return QStringLiteral("it filters out part of the data (%1)")
-        .arg(replica.instance.skipsMarkedEvents ? QStringLiteral("replicate_events_marked_for_skip")
-                                                : QStringLiteral("binlog_do_db or binlog_ignore_db"));
-}
-
-Result<ServerPtr> chosen(const QList<Candidate> &ranked, const Server &master, const ChangeOrder &order,
-                         const InstanceKey &wanted, const Policy &policy)
-{
-    const QString old = master.key().toString();
-    if (ranked.isEmpty())
-        return cannotPlan(u"no-replicas", QStringLiteral("%1 has no replica that could take over"), {old});
-    if (wanted == master.key())
-        return cannotPlan(u"is-master", QStringLiteral("%1 is the master already; name one of its replicas"), {old});
-    const bool chooses = !wanted.isValid() && (ranked.size() == 1 || order.command != kSwitchCommand);
-    if (!wanted.isValid() && !chooses)
-        return Error{
-            ErrorCode::InvalidArgument,
-            QStringLiteral("GracefulMasterTakeover: target instance not indicated, and %1 has %2 replicas: name "
-                           "one, or let %3 choose")
-                .arg(old, QString::number(ranked.size()), kSwitchAutoCommand),
-            0};
-    QStringList obstacles;
-    for (const Candidate &candidate : ranked) {
-        const InstanceKey &key = candidate.server->key();
-        if (!chooses && key != wanted)
-            continue;
-        const bool isAccepted = isForced(order) && key == wanted;
-        QString obstacle = !isAccepted && filtersOutWrites(*candidate.server, master, ranked)
-            ? filterText(*candidate.server)
-            : obstacleOf(candidate, policy, isForced(order));
-        if (obstacle.isEmpty() && chooses && isInDrain(*candidate.server))
-            obstacle = QStringLiteral("it is drained");
-        if (obstacle.isEmpty())
-            return candidate.server;
-        obstacles << QStringLiteral("%1 cannot take over from %2: %3").arg(key.toString(), old, obstacle);
-    }
-    if (obstacles.isEmpty())
-        return cannotPlan(u"not-direct-replica", QStringLiteral("%1 must be directly replicating from the master %2"),
-                          {wanted.toString(), old});
-    return cannotPlan(u"switchover-blocked", QStringLiteral("%1"), {obstacles.join(QStringLiteral("; "))});
-}
 
 /// Whether a replica acknowledges, which it only does while its receiver runs.
 bool acknowledges(const Server &server)
@@ -388,8 +304,16 @@ void attachMaster(ChangeWriter &writer, const Handover &h)
                 OnFailure::Continue);
 }
 
-void writeAftermath(PlanWriter &stages, const Handover &h)
+void writeAftermath(PlanWriter &stages, const Handover &h, const QList<ServerPtr> &siblings)
 {
+    stages.stage(QStringLiteral("Tag drained replicas that are down"));
+    for (const ServerPtr &sibling : siblings) {
+        if (isInDrain(*sibling) && !sibling->observation.valid())
+            stages
+                .step(StepKind::PutTag, sibling->key(),
+                      QStringLiteral("Baton moves it below the new master when it is back."), OnFailure::Continue)
+                .text = kMissedSwitchoverTag.toString() + u'=' + h.master->key().toString();
+    }
     stages.stage(QStringLiteral("Move the alias"));
     stages
         .step(StepKind::RenameCluster, h.master->key(), QStringLiteral("Alias and domain follow the new master."),
@@ -411,33 +335,6 @@ Duration expectedOutage(const Handover &h)
     constexpr Duration kMove = 50ms;
     return kWork + (h.needed.isEmpty() ? Duration::zero() : kMove)
         + 3 * (h.master->observation.latency + h.successor->observation.latency);
-}
-
-/// The master's replicas, best first. An error when `wanted` is not among them and does not answer: it may have got another master since
-/// it was last seen.
-Result<QList<Candidate>> switchCandidates(const FleetSnapshot &fleet, const InstanceKey &master,
-                                          const InstanceKey &wanted, const Policy &policy)
-{
-    FailoverTerms terms;
-    terms.successor = wanted;
-    const Cluster cluster = withGuests(fleet, clusterAround(fleet, master));
-    Policy rules = policy;
-    if (mayCrossSites(cluster, master, wanted))
-        rules.preventCrossDataCenter = rules.preventCrossRegion = false;
-    QList<Candidate> ranked = rankCandidates(cluster, master, rules, terms);
-    // The candidate catches up before it is promoted, so its position at this moment must not decide.
-    QList<InstanceKey> order;
-    for (const Candidate &one :
-         rankCandidates(withCaughtUpReplicas(cluster, *fleet.find(master), rules), master, rules, terms))
-        order << one.server->key();
-    std::ranges::stable_sort(ranked, {}, [&order](const Candidate &one) {
-        return std::pair(!one.eligible, order.indexOf(one.server->key()));
-    });
-    const bool isReplica =
-        std::any_of(ranked.cbegin(), ranked.cend(), [&](const Candidate &one) { return one.server->key() == wanted; });
-    if (const ServerPtr named = fleet.find(wanted); named && !isReplica)
-        BATON_CHECK(answersNow(*named));
-    return ranked;
 }
 
 /// Notes the fate of each replica, once all moves are written.
@@ -563,7 +460,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
                           {master->key().toString()});
     const InstanceKey wanted = fleet.keyOf(order.destination);
     BATON_TRY(ranked, switchCandidates(fleet, master->key(), wanted, policy));
-    BATON_TRY(successor, chosen(ranked, *master, order, wanted, policy));
+    BATON_TRY(successor, chooseSwitchCandidate(ranked, *master, order, wanted, policy));
     const bool isPair = fleet.keyOf(master->instance.replication.master) == successor->key();
     QList<ServerPtr> siblings = fleet.replicasOf(master->key());
     siblings.removeIf([&](const ServerPtr &one) { return one == successor; });
@@ -585,7 +482,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     writePreparation(writer.stages(), h);
     BATON_CHECK(writeHandover(writer, h));
     attachMaster(writer, h);
-    writeAftermath(writer.stages(), h);
+    writeAftermath(writer.stages(), h, siblings);
 
     accountForCandidates(plan, ranked);
     describeSwitch(plan, h);

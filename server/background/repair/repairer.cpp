@@ -54,8 +54,8 @@ void Repairer::tick(const Admit &admit)
 
 Attempts::End Repairer::attempt(const InstanceKey &server, const RepairNeed &need, const Admit &admit) const
 {
-    const auto order = [&](QStringView command) {
-        return m_parts.carryOut(automaticOrder(Orderer::Baton, command.toString(), server),
+    const auto order = [&](QStringView command, const InstanceKey &destination = {}) {
+        return m_parts.carryOut(automaticOrder(Orderer::Baton, command.toString(), server, destination),
                                 [&] { return admit(actionOf(need.kind), server); });
     };
     const QString name = server.toString(), master = need.master.toString();
@@ -65,6 +65,8 @@ Attempts::End Repairer::attempt(const InstanceKey &server, const RepairNeed &nee
     case RepairKind::Move:
         return endOfRepair(move(server, need.master, admit),
                            name + u" stays below a master that was replaced (RejoinOldMaster)"_s);
+    case RepairKind::MoveAfterSwitchover:
+        return endOfRepair(order(u"relocate", need.master), name + u" stays below the old master"_s);
     case RepairKind::RestartAfterTest:
         return endOfRepair(order(u"start-replica"),
                            u"%1 refuses the IO thread of %2, which Baton had restarted as a test"_s.arg(master, name));

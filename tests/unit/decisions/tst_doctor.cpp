@@ -148,6 +148,7 @@ const QList<Defect> kDefects{
     onCandidate("", "binlog_expire_logs_seconds=1 binlog_expire_logs_auto_purge=OFF"),
     {"", [](Patient &p) { p.server('a').rule(PromotionRule::MustNot); p.set('a', "sync_binlog=0 sql_mode=C"); }},
     {"unreachable critical a", [](Patient &p) { p.server('a').fails(); }},
+    {"unreachable info a", [](Patient &p) { p.server('a').fails().server().marks.tags.insert(u"baton-drain"_s, u"safe"_s); }},
     {"unreachable critical m", [](Patient &p) { p.server('m').fails(); p.is('a').replication.ioThread = ThreadState::Stopped; p.config('a').heartbeatSeconds = 0; p.set('a', "slave_net_timeout=99"); }},
     {"unknown info b", [](Patient &p) { p.configs.remove(p.is('b').key); }},
     {"unknown info m; unknown info m", [](Patient &p) { p.config('m').failures[ConfigPart::Accounts] = {u"denied"_s}; }},

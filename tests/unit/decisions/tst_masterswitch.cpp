@@ -96,6 +96,19 @@ private Q_SLOTS:
         QCOMPARE(stored->hash(), plan->hash());
     }
 
+    void theChoiceDoesNotDependOnWhoIsAheadAtTheMoment()
+    {
+        QSet<InstanceKey> chosen;
+        for (const QString &ahead : {a, b, c}) {
+            FleetBuilder fleet;
+            live(fleet);
+            fleet.find(m).gtids(upTo(102));
+            fleet.find(ahead).gtids(upTo(101), upTo(102));
+            chosen << switched(fleet, {}).valueOr({}).successor;
+        }
+        QCOMPARE(chosen, QSet{keyOf(a)});
+    }
+
     void trafficIsHeldOnlyWhileWritesStop()
     {
         FleetBuilder fleet;

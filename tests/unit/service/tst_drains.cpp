@@ -165,6 +165,82 @@ private Q_SLOTS:
         QCOMPARE(site.pages(), QStringList());
     }
 
+    void aReplicaThatWasOffFollowsTheNewMaster_data()
+    {
+        QTest::addColumn<QString>("first");
+        QTest::addColumn<bool>("isOldMasterOff");
+        QTest::newRow("a replica") << u"e4"_s << false;
+        QTest::newRow("a replica, and the old master is off") << u"e4"_s << true;
+        QTest::newRow("an earlier master, and the old master is off") << u"e1"_s << true;
+    }
+    void aReplicaThatWasOffFollowsTheNewMaster()
+    {
+        QFETCH(QString, first);
+        QFETCH(bool, isOldMasterOff);
+        DrainSite site(u"e1 e2 e3 e4"_s);
+        const auto master = [&site] { return site.servers.picture().section(u'*', 0, 0).right(2); };
+        QCOMPARE(site.drain(first), u"safe"_s);
+        const QString old = master();
+        site.servers.kill(first);
+        VirtualTime::pass(10s);
+        QCOMPARE(site.drain(old), u"safe"_s);
+        if (isOldMasterOff)
+            QVERIFY(survives(site, master(), old));
+        site.servers.start(first);
+        QCOMPARE(site.undrain(first), u"ended"_s);
+        QVERIFY2(site.servers.picture().contains(first + u'<' + master()), qPrintable(site.service->described()));
+        VirtualTime::pass(60s);
+        QCOMPARE(site.outcome(old), u"safe"_s);
+        QCOMPARE(problemsOf(site), QString());
+        QCOMPARE(site.pages(), QStringList());
+        QVERIFY(site.service->watch.fleet()->find({first, 3306})->marks.tags.isEmpty());
+    }
+
+    void anUndrainTellsOfRowsThatTheOldMasterTookAtItsRestart()
+    {
+        DrainSite site(u"e1 e2 e3"_s, DurabilityPolicy::Unmanaged);
+        QCOMPARE(site.servers.write(u"e1"_s), 1);
+        QCOMPARE(site.drain(u"e1"_s), u"safe"_s);
+        site.servers.kill(u"e1"_s);
+        VirtualTime::pass(10s);
+        site.servers.start(u"e1"_s);
+        site.servers.with(u"e1"_s, &MemoryServer::commit);
+        VirtualTime::pass(30s);
+        QVERIFY(problemsOf(site).contains(QRegularExpression(u"errant|old-master-written"_s)));
+        QCOMPARE(site.undrain(u"e1"_s), u"blocked undrain-errant"_s);
+    }
+
+    void aDrainGoesOnAfterItsLeaderDiesAtAnyStatement()
+    {
+        constexpr int kStatements = 120;
+        for (int statement = 1; statement < kStatements; statement += everyNth()) {
+            DrainSite site(u"e1 e2 e3"_s);
+            QVERIFY(site.book().submit(DrainSite::orderOf(u"e1"_s), false, {}).ok());
+            site.service->killAt(statement);
+            VirtualTime::pass(15s);
+            site.changeLeader();
+            VirtualTime::pass(30s);
+            const QString outcome = site.outcome(u"e1"_s);
+            QVERIFY2(outcome == u"safe",
+                     qPrintable(u"%1: %2 %3"_s.arg(statement).arg(outcome, site.service->described())));
+            QVERIFY(survives(site, site.servers.picture().section(u'*', 0, 0).right(2), u"e1"_s));
+        }
+    }
+
+    void aDeadMasterThatWasAloneIsNotBlamedOnTheDrain()
+    {
+        DrainSite site(u"e1 e2"_s);
+        QCOMPARE(site.drain(u"e2"_s, true), u"safe"_s);
+        site.servers.kill(u"e1"_s);
+        VirtualTime::pass(30s);
+        const QList<Assessment> all = site.service->real.assessments.all();
+        QStringList texts;
+        for (const ClusterProblem &one : all.first().problems)
+            texts << toText(one.what) << toText(one.action);
+        const QString text = texts.join(u' ');
+        QVERIFY2(text.contains(u"commits alone") && !text.contains(u"undrain"), qPrintable(text));
+    }
+
     void commitsThatWaitLeadToTheDrainedReplica()
     {
         DrainSite site(u"e1 e2 e3"_s, DurabilityPolicy::Strict);
