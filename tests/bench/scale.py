@@ -63,14 +63,24 @@ def cores_used(seconds, *pids):
     return [(processor_seconds(pid) - before) / (time.monotonic() - began) for pid, before in zip(pids, used, strict=True)]
 
 
+def failover_alone(baton, other):
+    """A Baton pauses its routine work for a failover, and the other one would take the cores that this frees."""
+    other.suspend()
+    try:
+        time.sleep(2 * POLL)  # it has been suspended itself, and catches up
+        return failover_milliseconds(baton)
+    finally:
+        other.resume()
+
+
 def ratios(baton, previous, options):
-    """Both keep probing throughout. Their failovers alternate, and are repeated more often because they vary more."""
+    """Their failovers alternate, and are repeated more often because they vary more."""
     if sum(cores_used(options.seconds, baton.pid, previous.pid)) > MOST_LOAD * len(os.sched_getaffinity(0)):
         tell("no ratios, because the two would compete for this machine's cores: use --release, or fewer servers")
         return {}
     figures = medians(options, lambda: {"cores_ratio": operator.truediv(*cores_used(options.seconds, baton.pid, previous.pid)),
                                         "memory_ratio": resident_megabytes(baton.pid) / resident_megabytes(previous.pid)})
-    outages = [(failover_milliseconds(baton), failover_milliseconds(previous)) for _ in range(3 * options.n)]
+    outages = [(failover_alone(baton, previous), failover_alone(previous, baton)) for _ in range(3 * options.n)]
     tell("failovers in ms, this build/the previous release: " + " ".join(f"{own:.0f}/{other:.0f}" for own, other in outages))
     return figures | {"failover_ratio": operator.truediv(*map(statistics.median, zip(*outages, strict=True)))}
 
@@ -84,7 +94,9 @@ def settle(baton, models, size, options):
         previous = ending.push(baton_for(simulator, models, options.previous))
         seconds_until_probed(previous, simulator, size)
         time.sleep(max(2 * POLL, size / 50))
-        return ratios(baton, previous, options)
+        figures = ratios(baton, previous, options)
+    time.sleep(2 * POLL)
+    return figures
 
 
 def steady_state(baton, simulator, seconds):
