@@ -42,6 +42,7 @@ baton_add_library(baton_model
     topology/importedhistory.cpp
     topology/replicationfilters.cpp
     topology/restoredservers.cpp
+    topology/roundtrips.cpp
     publishing/notices.cpp
     publishing/readers.cpp
     topology/placement.cpp

@@ -7,6 +7,7 @@
 #include "model/planning/claims.h"
 #include "model/topology/drainedservers.h"
 #include "model/topology/fleetquestions.h"
+#include "model/topology/roundtrips.h"
 #include "model/topology/skippedtransactions.h"
 
 namespace baton {
@@ -335,7 +336,7 @@ private:
         const Duration stalled = unacknowledgedFor(m_view.master);
         if (stalled == Duration::zero())
             return {};
-        const Duration limit = m_view.policy.durability.aloneAfter;
+        const Duration limit = patienceForReplicas(m_replicas, m_view.policy);
         const auto any = [this](auto holds) {
             return std::ranges::any_of(m_replicas, [&](const ServerPtr &one) { return holds(*one); });
         };
@@ -543,6 +544,11 @@ DurabilityStep nextDurabilityStep(const DurabilityView &view)
     if (record->successor.isValid() || (view.isBeforePromotion && record->phase == Phase::Ending))
         return {};
     return record->phase == Phase::Ending ? DurabilityStep{Action::Restore} : Upkeep(view, *record).next();
+}
+
+Duration patienceForReplicas(const QList<ServerPtr> &replicas, const Policy &policy)
+{
+    return policy.durability.aloneAfter + kHandshakeRoundTrips * longestRoundTrip(replicas);
 }
 
 Duration unacknowledgedFor(const Server &master)

@@ -9,6 +9,7 @@
 #include "model/planning/completehistory.h"
 #include "model/planning/singlemaster.h"
 #include "model/readiness/clusterstatement.h"
+#include "model/topology/roundtrips.h"
 #include "model/topology/skippedtransactions.h"
 
 #include <algorithm>
@@ -20,6 +21,16 @@ namespace {
 // How long it takes to notice a death and a hang: as `./dev bench failover` measures it, with a margin.
 constexpr Duration kNoticed = 200ms;
 constexpr Duration kHangNoticed = 5s;
+
+/// Between sites the round trips count, and with semi-sync also those of a replica's handshake. Rounded, so that it does not change with
+/// each probe.
+Duration timeOfFailover(const Cluster &cluster, const Server &master)
+{
+    constexpr int kRoundTrips = 15;
+    const int count = kRoundTrips + (master.instance.semiSync.masterEnabled ? kHandshakeRoundTrips : 0);
+    const Duration time = count * longestRoundTrip(cluster.replicasOf(master.key()));
+    return std::max(kNoticed, time / kNoticed * kNoticed);
+}
 
 constexpr QStringView kWorstIsUnknown =
     u"the worst case is unknown, because the candidate %1 lags and must apply its relay log";
@@ -193,7 +204,8 @@ std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &co
     if (isNodeAway)
         readiness.warnings << QStringLiteral(
             "a raft node does not respond, so the failover waits for it (FenceMasterOnIsolation)");
-    readiness.expected = kNoticed + (isNodeAway ? longestWait : policy.failureConfirmation) + behind;
+    const Duration failover = timeOfFailover(cluster, *master);
+    readiness.expected = failover + (isNodeAway ? longestWait : policy.failureConfirmation) + behind;
     readiness.worst = kHangNoticed + std::max(longestWait, readiness.silentWait) + longestUntilPromotion(*plan, policy);
     readiness.isWorstUnknown = behind > 1s; // one second is rounding
     if (readiness.isWorstUnknown)

@@ -124,6 +124,8 @@ struct Observation {
     Wall lastCheckedWall;
     Wall lastAttemptedWall;
     Duration latency = Duration::zero(); ///< of the newest complete answer
+    /// The latency without its peaks, such as those of new connections: it falls at once, and rises by a quarter for each probe.
+    Duration roundTrip = Duration::zero();
 
     /// ReplicationLagQuery runs on a connection of its own, because it is too slow for this server's probes or cannot be part of them.
     bool asksLagApart = false;

@@ -217,6 +217,9 @@ void FailureMonitor::act(const FindingView &view, const ClusterPtr &cluster, Kno
         known.shadowed.insert(key);
         m_actions.recordShadowPlan(view, cluster);
     }
+    const bool awaitsProof = view.gate.gate == Gate::EvidenceLacking || view.gate.gate == Gate::Confirming;
+    if (awaitsProof && finding.facts.isMaster && !finding.facts.lastCheckValid && known.since.value(key, now) == now)
+        m_actions.prepareRecovery(cluster, key);
     // Receiver tests serve recoveries, so they are made only where nothing but missing evidence prevents one.
     if (view.gate.gate == Gate::EvidenceLacking)
         testReceivers(finding.evidence, cluster, key);

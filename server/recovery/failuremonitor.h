@@ -21,6 +21,8 @@ public:
     virtual ~FailureActions() = default;
     virtual void recordDetection(const FindingView &view, const ClusterPtr &cluster) = 0;
     virtual void recover(const FindingView &view, const ClusterPtr &cluster, Mono admitted) = 0;
+    /// The recovery of that master may be about to begin.
+    virtual void prepareRecovery(const ClusterPtr &cluster, const InstanceKey &master) = 0;
     virtual void testReceiver(const ClusterPtr &cluster, const InstanceKey &replica) = 0;
     virtual void recordShadowPlan(const FindingView &view, const ClusterPtr &cluster) = 0;
 };

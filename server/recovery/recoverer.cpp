@@ -380,7 +380,6 @@ Result<Plan> Recoverer::planAgain(ServerJobs &jobs, const Finding &finding, Fore
                     known.hooks);
 }
 
-/// Connects to those that answer, while the backend registers their recovery.
 void Recoverer::connectAhead(const QList<ServerPtr> &replicas)
 {
     for (const ServerPtr &replica : replicas) {

@@ -80,6 +80,8 @@ public:
     ClusterPtr clusterOf(const InstanceKey &key) const { return m_parts.watch.fleet()->clusterOf(key); }
     /// Restarts one receiver to test the master. What it has received and not applied yet is kept.
     void testReceiver(const Cluster &cluster, const InstanceKey &replica);
+    /// Begins to connect to those that respond, for their recovery. Does not block.
+    void connectAhead(const QList<ServerPtr> &replicas);
     /// Has the tested replica probed, and then its siblings: they count as witnesses once they were asked after its answer.
     void askAfterTest(const Cluster &cluster, const InstanceKey &replica) const;
     /// Closes connections to servers that no receiver test or recovery has wanted for a while. Every second.
@@ -122,7 +124,6 @@ private:
                                   const std::optional<RecoveryOrder> &order);
     Result<Plan> planAgain(ServerJobs &jobs, const Finding &finding, Forecast &known, Mono admitted,
                            const Lessons &lessons);
-    void connectAhead(const QList<ServerPtr> &replicas);
     const HookRunner &hooksFor(const std::optional<RecoveryOrder> &order) const;
     Result<qint64> registerDetection(const FindingView &view, const Cluster &cluster, const HookRunner &hooks);
     RecoveryEnd begin(const Finding &finding, const Plan &forecast, bool forced, Recovery &recovery);

@@ -9,6 +9,7 @@ baton_add_library(baton_steps
     writes/endwriting.cpp
     replication/draining.cpp
     checks/freshlook.cpp
+    checks/steplook.cpp
     writes/handover.cpp
     replication/logfetching.cpp
     replication/moving.cpp

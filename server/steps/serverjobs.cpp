@@ -7,8 +7,57 @@
 
 namespace baton {
 
+static QString lockQuestion(int seconds)
+{
+    return QStringLiteral("SELECT GET_LOCK('baton-change', %1) AS is_taken, IS_USED_LOCK('baton-change') AS holder")
+        .arg(seconds);
+}
+
+void PermittedSession::forgetAlong()
+{
+    m_along.clear();
+    m_responses.clear();
+}
+
+Answer PermittedSession::ask(const QString &statements)
+{
+    if (m_respondedOn == m_session->opened() && m_responses.contains(statements))
+        return m_responses.value(statements);
+    const QStringList along = std::exchange(m_along, {});
+    if (along.isEmpty())
+        return m_session->ask(statements);
+    Answer answer = m_session->ask((along + QStringList{statements}).join(u"; "));
+    m_responses.clear();
+    m_respondedOn = m_session->opened();
+    for (const QString &question : along) {
+        const qsizetype count = question.count(u"; ") + 1;
+        // The server has skipped everything after a question that it refused.
+        if (answer.sets.size() < count)
+            return answer.error && answer.error->code != ErrorCode::Refused ? Answer{{}, answer.error}
+                                                                            : m_session->ask(statements);
+        m_responses.insert(question, {answer.sets.first(count), {}});
+        answer.sets.remove(0, count);
+    }
+    return answer;
+}
+
+bool PermittedSession::askForLockAlong()
+{
+    if (!m_lockedOn || m_lockedOn != m_session->opened())
+        return false;
+    m_along.prepend(lockQuestion(0));
+    return true;
+}
+
+bool PermittedSession::hasGotLockAlong() const
+{
+    const Answer answer = m_responses.value(lockQuestion(0));
+    return m_respondedOn == m_session->opened() && !answer.sets.isEmpty() && answer.sets.first().flag(u"is_taken");
+}
+
 Status PermittedSession::execute(const QString &statement)
 {
+    forgetAlong();
     if (m_permit)
         BATON_CHECK(m_permit());
     if (m_exclusive && m_exclusive != m_session->opened())
@@ -20,11 +69,12 @@ Status PermittedSession::execute(const QString &statement)
 Status PermittedSession::beginExclusive(const std::function<bool()> &mayEndHolder)
 {
     constexpr int kNoSuchThread = 1094;
-    const auto take = [this](int seconds) {
-        return m_session->ask(
-            QStringLiteral("SELECT GET_LOCK('baton-change', %1) AS is_taken, IS_USED_LOCK('baton-change') AS holder")
-                .arg(seconds));
-    };
+    if (hasGotLockAlong()) {
+        m_exclusive = m_session->opened();
+        return Done{};
+    }
+    forgetAlong();
+    const auto take = [this](int seconds) { return m_session->ask(lockQuestion(seconds)); };
     const bool wasOpen = m_session->opened().has_value();
     Answer answer = take(0);
     if (wasOpen && answer.error
@@ -45,7 +95,7 @@ Status PermittedSession::beginExclusive(const std::function<bool()> &mayEndHolde
                      QStringLiteral("session %1 holds the lock baton-change, and does not end")
                          .arg(answer.sets.first().number(u"holder")),
                      0};
-    m_exclusive = m_session->opened();
+    m_lockedOn = m_exclusive = m_session->opened();
     return Done{};
 }
 
@@ -72,6 +122,7 @@ std::shared_ptr<ServerJob> ServerJobs::take(const InstanceKey &key)
     job->channel.reset();
     job->needsSemiSync = false;
     job->link.endExclusive();
+    job->link.forgetAlong();
     job->link.permitBy(m_permit);
     return job;
 }
@@ -95,13 +146,12 @@ void ServerJobs::connectAhead(const InstanceKey &key)
     if (m_free.contains(key) || m_inUse.contains(key))
         return;
     const std::shared_ptr<ServerJob> job = newJob(key);
+    std::promise<void> opened;
+    job->opening = opened.get_future();
+    m_free.insert(key, job);
     lock.unlock();
-    if (!job->link.open().ok())
-        return;
-    lock.lock();
-    // A connection that has worked meanwhile stays: its session may hold locks.
-    if (!m_free.contains(key))
-        m_free.insert(key, job);
+    (void)job->link.open();
+    opened.set_value();
 }
 
 void ServerJobs::give(const InstanceKey &key, std::shared_ptr<ServerJob> job)

@@ -9,6 +9,7 @@
 #include <QHash>
 #include <atomic>
 #include <functional>
+#include <future>
 #include <memory>
 #include <mutex>
 
@@ -33,8 +34,19 @@ public:
     }
     void endExclusive() { m_exclusive.reset(); }
     bool isExclusive() const { return m_exclusive.has_value(); }
+    /// Lets beginExclusive() cost no round trip: the next request asks for the lock first. False, and nothing is asked, unless this
+    /// connection has had the lock, because only then no other session is likely to have it and to block that request.
+    bool askForLockAlong();
+    /// Whether the server has given this connection the lock in such a request.
+    bool hasGotLockAlong() const;
 
-    Answer ask(const QString &statements) override { return m_session->ask(statements); }
+    /// Sends these questions at the beginning of the next request. Until a statement is executed or the connection changes, ask() then
+    /// returns their responses without a round trip. No question may contain `; ` except between its statements.
+    void askAlong(const QStringList &questions) { m_along << questions; }
+    /// Forgets such questions and their responses.
+    void forgetAlong();
+
+    Answer ask(const QString &statements) override;
     Status execute(const QString &statement) override;
     std::optional<std::chrono::steady_clock::time_point> opened() const override { return m_session->opened(); }
     Status open() override { return m_session->open(); }
@@ -46,7 +58,11 @@ public:
 private:
     const std::unique_ptr<Session> m_session;
     std::optional<std::chrono::steady_clock::time_point> m_exclusive; ///< opened() of the connection with the lock
+    std::optional<std::chrono::steady_clock::time_point> m_lockedOn;  ///< likewise, but kept after endExclusive()
     Permit m_permit;
+    QStringList m_along;
+    QHash<QString, Answer> m_responses;
+    std::optional<std::chrono::steady_clock::time_point> m_respondedOn; ///< opened() of the connection that gave them
 };
 
 /// What works on one server at a time: its own connection, and what was learned of the server.
@@ -59,6 +75,8 @@ struct ServerJob {
     std::optional<QString> channel;
     bool holdsWriters = false;  ///< this connection has locked all tables: see holdWriters()
     bool needsSemiSync = false; ///< a durability policy forbids making it writable without semi-sync
+    bool isFar = false;         ///< the look before this step took so long that saving round trips is worth a pause
+    std::shared_future<void> opening; ///< of connectAhead()
     /// The links' heartbeat periods by channel, in seconds, once read; an empty text where the server does not tell.
     QHash<QString, QString> heartbeatPeriods;
     ServerJob(const InstanceKey &key, std::unique_ptr<Session> session) : link(std::move(session))
@@ -106,6 +124,8 @@ public:
         const std::shared_ptr<ServerJob> job = take(key);
         const std::function<void()> cancel = job->link.canceller();
         m_pool.post([call, job, work = std::move(work)] {
+            if (job->opening.valid())
+                job->opening.wait();
             if (call->isGivenUp) // it has waited for a thread until its caller went on
                 return;
             job->link.leaseAfterPause();
@@ -130,7 +150,7 @@ public:
                      QStringLiteral("%1 did not respond within %2").arg(key.toString(), toHumanText(budget)), 0};
     }
 
-    /// Opens a connection for work that is about to come, unless there is one. Blocks. That work does not wait for it, and tells its errors.
+    /// Opens a connection for work that is about to come, unless there is one. Blocks. That work waits for it, and tells its errors.
     void connectAhead(const InstanceKey &key);
 
     /// For work that begins from now on. `permit` is called on pool threads, also after the work was given up.

@@ -6,6 +6,7 @@
 #include "model/gtid/transactions.h"
 #include "model/planning/changes/serverchanges.h"
 #include "model/planning/plan/planwords.h"
+#include "server/steps/checks/steplook.h"
 #include "server/steps/rebuild/cloning.h"
 #include "server/steps/replication/attaching.h"
 #include "server/steps/replication/draining.h"
@@ -325,8 +326,10 @@ constexpr std::array kServerSteps{
     StepRow{StepKind::DetachMasterHost,
             [](ServerJob &job, const Task &t) {
                 return released(job, [&] {
+                    const bool hasList = endsSourceList(job, t.step);
                     const auto quick = t.step.other.isValid() ? std::nullopt : detachCaughtUpReplica(job);
-                    return endSourceList(job, quick ? *quick : detachMasterHost(job, t.step.other, *t.watch));
+                    const StepOutcome detached = quick ? *quick : detachMasterHost(job, t.step.other, *t.watch);
+                    return hasList ? endSourceList(job, detached) : detached;
                 });
             },
             takeBackDetaching},
@@ -366,24 +369,16 @@ constexpr bool hasEveryStepOneRow()
 }
 static_assert(hasEveryStepOneRow());
 
-Status lookBeforeStep(ServerJob &job, Extent extent, const DurabilityGuard &guard)
-{
-    if (!guard)
-        return job.look(extent);
-    BATON_CHECK(job.link.beginExclusive());
-    BATON_CHECK(job.look(extent));
-    BATON_TRY(needsSemiSync, guard(job.instance));
-    job.needsSemiSync = needsSemiSync;
-    return Done{};
-}
-
 StepOutcome carryOut(ServerJob &job, const Task &task)
 {
     const StepRow &row = *rowOf(task.step.kind);
     job.channel = task.step.channel;
     const DurabilityGuard guard = waitsBehindCommits(task.step.kind) ? DurabilityGuard() : task.options.guard;
-    if (const Status looked = lookBeforeStep(job, row.reads, guard); !looked.ok())
+    constexpr Duration kFar = 20ms;
+    const Mono began = task.clock.now();
+    if (const Status looked = lookBeforeStep(job, row.kind, row.reads, guard); !looked.ok())
         return failed(looked.error());
+    job.isFar = task.clock.now() - began > kFar;
     // The caller has timed out: do not change the server now.
     if (task.deadline.passed(task.clock.now()))
         return failed(
@@ -409,7 +404,7 @@ StepOutcome takeBack(ServerJob &job, const Undoing &undoing, const DurabilityGua
 {
     const StepRow &row = *rowOf(undoing.step.kind);
     job.channel = undoing.step.channel;
-    if (const Status looked = lookBeforeStep(job, row.reads, guard); !looked.ok())
+    if (const Status looked = lookBeforeStep(job, row.kind, row.reads, guard); !looked.ok())
         return failed(looked.error());
     const StepOutcome undone = row.undo(job, undoing);
     // An account that was given with START REPLICA, or whose password has changed, worked only until the IO thread stopped.

@@ -15,6 +15,7 @@
 #include "model/topology/drainedservers.h"
 #include "model/topology/groups.h"
 #include "model/topology/replicationfilters.h"
+#include "model/topology/roundtrips.h"
 #include "model/topology/skippedtransactions.h"
 
 #include <algorithm>
@@ -333,8 +334,10 @@ Duration expectedOutage(const Handover &h)
 {
     constexpr Duration kWork = 10ms;
     constexpr Duration kMove = 50ms;
-    return kWork + (h.needed.isEmpty() ? Duration::zero() : kMove)
-        + 3 * (h.master->observation.latency + h.successor->observation.latency);
+    constexpr int kRoundTrips = 12;
+    const Duration roundTrip = longestRoundTrip({h.master, h.successor});
+    return kWork + kRoundTrips * roundTrip
+        + (h.needed.isEmpty() ? Duration::zero() : kMove + kHandshakeRoundTrips * roundTrip);
 }
 
 /// Notes the fate of each replica, once all moves are written.

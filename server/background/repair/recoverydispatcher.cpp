@@ -139,6 +139,12 @@ void RecoveryDispatcher::pauseAfter(const QString &scope, const RecoveryEnd &end
                       now + pause);
 }
 
+void RecoveryDispatcher::prepareRecovery(const ClusterPtr &cluster, const InstanceKey &master)
+{
+    if (!m_recoverer.isShadow())
+        m_recoverer.connectAhead(cluster->replicasOf(master));
+}
+
 void RecoveryDispatcher::testReceiver(const ClusterPtr &cluster, const InstanceKey &replica)
 {
     m_pool.post([this, cluster, replica] {

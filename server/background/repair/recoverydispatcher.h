@@ -26,6 +26,7 @@ public:
 
     void recordDetection(const FindingView &view, const ClusterPtr &cluster) override;
     void recover(const FindingView &view, const ClusterPtr &cluster, Mono admitted) override;
+    void prepareRecovery(const ClusterPtr &cluster, const InstanceKey &master) override;
     void testReceiver(const ClusterPtr &cluster, const InstanceKey &replica) override;
     void recordShadowPlan(const FindingView &view, const ClusterPtr &cluster) override;
     void recoverNow(const RecoveryOrder &order, std::function<void(Result<RecoveredByHand>)> done) override;

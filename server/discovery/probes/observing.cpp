@@ -193,6 +193,8 @@ void noteAnswer(const Server &before, const ProbeResult &result, const AttemptTi
     seen.failingSince = kNever;
     seen.lastSeenWall = times.wall;
     seen.latency = times.done - times.sent;
+    const Duration usual = before.observation.roundTrip;
+    seen.roundTrip = usual == Duration::zero() ? seen.latency : std::min(seen.latency, usual + usual / 4 + 1us);
     seen.errorNumber = result.error ? result.error->native : 0;
     seen.errorText = result.error ? result.error->message : QString();
     if (!result.complete)

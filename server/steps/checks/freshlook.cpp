@@ -82,6 +82,8 @@ Server askedNow(ServerJobs &jobs, const FleetSnapshot &fleet, const ServerPtr &b
     if (!look.ok())
         return afterMissedDeadline(*before, sent, jobs.clock().now());
     Server after = afterProbe(*before, look->result, look->times);
+    if (before->observation.roundTrip != Duration::zero()) // this look has had to connect first
+        after.observation.roundTrip = before->observation.roundTrip;
     nameMaster(fleet, before->instance, after.instance);
     if (look->result.complete && after.instance.version.isMariaDb())
         addLogStart(jobs, after.instance);

@@ -304,12 +304,16 @@ std::optional<StepOutcome> detachCaughtUpReplica(ServerJob &job)
         return std::nullopt;
     const ReplicationWords words = changeWordsFor(job);
     const QString host = QStringLiteral("//%1").arg(link.master.host);
-    const bool isMariaDb = job.instance.version.isMariaDb();
-    Status done = job.link.execute(isMariaDb ? words.stopReplication() : words.stopReceiver());
+    const QString text = QStringLiteral("detached from %1").arg(link.master.toString());
+    if (!job.instance.version.isMariaDb())
+        return ended(runAll(job, {words.stopReceiver(), words.changeHost(host)}), text);
+    // A semi-sync IO thread that stops in the ordinary way first logs in to its master once more.
+    Status done =
+        executeEither(job, job.isFar ? words.stopReplicationSoon() : words.stopReplication(), words.stopReplication());
     // The relay log may have been rotated since it was looked at.
-    if (done.ok() && !(isMariaDb && job.link.execute(words.changeHostKeepingRelayLog(host, link)).ok()))
+    if (done.ok() && !job.link.execute(words.changeHostKeepingRelayLog(host, link)).ok())
         done = job.link.execute(words.changeHost(host));
-    return ended(done, QStringLiteral("detached from %1").arg(link.master.toString()));
+    return ended(done, text);
 }
 
 StepOutcome reattachMasterHost(ServerJob &job, const Clock &clock, Deadline deadline)

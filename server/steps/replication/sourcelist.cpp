@@ -14,16 +14,23 @@ static bool usesSourceList(ServerJob &job)
     return !sourceListOf(job.link, job.instance).valueOr({}).isEmpty();
 }
 
+QString sourceListQuestion(const Instance &replica)
+{
+    if (replica.replication.gtidUse != GtidUse::MySql || !replica.version.isAtLeast(8, 0, 22))
+        return {};
+    return u"SELECT sources.* FROM performance_schema.replication_asynchronous_connection_failover AS sources "
+           "JOIN performance_schema.replication_connection_configuration AS own ON own.CHANNEL_NAME = %1 "
+           "WHERE sources.CHANNEL_NAME = %1 AND own.SOURCE_CONNECTION_AUTO_FAILOVER = '1'"_s.arg(
+               sqlQuoted(replica.replication.channel));
+}
+
 Result<QList<InstanceKey>> sourceListOf(Session &session, const Instance &replica)
 {
     QList<InstanceKey> sources;
-    if (replica.replication.gtidUse != GtidUse::MySql || !replica.version.isAtLeast(8, 0, 22))
+    const QString question = sourceListQuestion(replica);
+    if (question.isEmpty())
         return sources;
-    const Answer answer =
-        session.ask(u"SELECT sources.* FROM performance_schema.replication_asynchronous_connection_failover AS sources "
-                    "JOIN performance_schema.replication_connection_configuration AS own ON own.CHANNEL_NAME = %1 "
-                    "WHERE sources.CHANNEL_NAME = %1 AND own.SOURCE_CONNECTION_AUTO_FAILOVER = '1'"_s.arg(
-                        sqlQuoted(replica.replication.channel)));
+    const Answer answer = session.ask(question);
     if (answer.error)
         return *answer.error;
     const ResultSet rows = answer.sets.value(0);

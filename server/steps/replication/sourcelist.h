@@ -11,6 +11,8 @@ namespace baton {
 
 /// The servers among which the replica's channel chooses. Empty if it does not, or if a replication group maintains the list.
 Result<QList<InstanceKey>> sourceListOf(Session &session, const Instance &replica);
+/// What that asks; empty for a server that has no such list.
+QString sourceListQuestion(const Instance &replica);
 
 /// Sets SOURCE_CONNECTION_AUTO_FAILOVER, and leaves both threads stopped. Deletes the relay log.
 Status setAutoFailover(ServerJob &job, bool on);

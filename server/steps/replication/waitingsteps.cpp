@@ -48,6 +48,8 @@ Status executeEither(ServerJob &job, const QString &hung, const QString &plain)
 
 Status runAll(ServerJob &job, const QStringList &statements)
 {
+    if (job.link.isExclusive() && !statements.isEmpty())
+        return job.link.execute(statements.join(u"; "));
     for (const QString &statement : statements)
         BATON_CHECK(job.link.execute(statement));
     return Done{};
@@ -182,13 +184,13 @@ static QStringList changeOfMaster(ServerJob &job, const NewMaster &to)
                                : words.pointAt(to.master, to.place)};
 }
 
-Status changeMaster(ServerJob &job, const NewMaster &to)
+Status changeMaster(ServerJob &job, const NewMaster &to, const QStringList &afterwards)
 {
-    const Status changed = runAll(job, changeOfMaster(job, to));
+    const Status changed = runAll(job, changeOfMaster(job, to) + afterwards);
     if (!isRefusedForBackup(changed) || !job.instance.usesGtid() || !to.place.isEmpty() || !to.delay.isEmpty())
         return changed;
     const ReplicationWords words = changeWordsFor(job);
-    return runAll(job, {words.stopReceiver(), words.changeMaster(to.master)});
+    return runAll(job, QStringList{words.stopReceiver(), words.changeMaster(to.master)} + afterwards);
 }
 
 /// For a replica that uses GTID and cannot read its relay log, as after a crash. RESET REPLICA also clears its delay.
@@ -210,11 +212,12 @@ static Status changeAndStart(ServerJob &job, const NewMaster &to)
     const bool mayReset = (moves || to.mayResetRelayLog) && job.instance.usesGtid() && to.place.isEmpty();
     if (mayReset && isRelayLogError(link.lastSqlErrno))
         return resetRelayLogAndStart(job, to);
-    const Status moved = moves ? changeMaster(job, to) : Status(Done{});
-    Status started = moved.ok() ? runAll(job, wordsFor(job.instance).start(to.starts)) : moved;
+    const QStringList start = wordsFor(job.instance).start(to.starts);
+    Status started = moves ? changeMaster(job, to, start) : runAll(job, start);
     if (!started.ok() && mayReset && isRelayLogError(started.error().native))
         return resetRelayLogAndStart(job, to);
-    if (started.ok() || !moves || !moved.ok())
+    if (started.ok() || !moves || started.error().code != ErrorCode::Refused || !job.look().ok()
+        || link.master != to.master)
         return started;
     return started.error().within(QStringLiteral("%1 points to %2, but did not start (start-replica -i %1 tries again)")
                                       .arg(job.instance.key.toString(), to.master.toString()));

@@ -17,7 +17,8 @@ ReplicationWords wordsFor(const Instance &instance);
 ReplicationWords changeWordsFor(ServerJob &job);
 /// Executes `hung`, the statement for masters that hang. If it is refused, because a right is missing, `plain` may do.
 Status executeEither(ServerJob &job, const QString &hung, const QString &plain);
-/// Runs statements one after another; the first error ends it.
+/// Runs statements one after another; the first error ends it. With the lock baton-change they are one request: the server may go on with
+/// it after Baton has given up, but whoever changes the server next ends that session first.
 Status runAll(ServerJob &job, const QStringList &statements);
 
 /// The pause before the next look at an applier that has been awaited for so long. It grows with the wait: the looks cost the server time
@@ -48,9 +49,9 @@ struct NewMaster {
 /// Waits until the SQL thread can stop. A failover does not wait long for a MySQL, which can be repointed while that thread runs: it sets
 /// `to.keepsApplying`.
 Status awaitRepointable(ServerJob &job, NewMaster &to, SqlThreadWatch &watch);
-/// Gives the link another master, and starts nothing. An SQL thread that holds an unfinished transaction goes on meanwhile, and so does one
+/// Gives the link another master, and then runs `afterwards`. An SQL thread that holds an unfinished transaction goes on meanwhile, and so does one
 /// that a backup keeps from stopping.
-Status changeMaster(ServerJob &job, const NewMaster &to);
+Status changeMaster(ServerJob &job, const NewMaster &to, const QStringList &afterwards = {});
 /// In the state before a step: the IO thread was connected, so a rollback calls checkLogsIn().
 constexpr QStringView kWasConnected = u"connected";
 /// After a rollback has started an IO thread: an error if it cannot log in any more. A master that is down is no error.

@@ -150,6 +150,7 @@ QStringList endHeldWriters(ServerJob &job)
 {
     if (!job.holdsWriters)
         return {};
+    job.link.askAlong(questionsAboutWriters());
     const QStringList idle = endIdleWriters(job.link, job.instance.version).valueOr({});
     return idle + endWaitingWriters(job.link).valueOr({});
 }

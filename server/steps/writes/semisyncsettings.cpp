@@ -17,9 +17,9 @@ static bool comesFrom(const ServerSession &session, const InstanceKey &key, cons
     return names.contains(host, Qt::CaseInsensitive);
 }
 
-Status setSemiSync(ServerJob &job, const SemiSyncSettings &wanted)
+QStringList semiSyncStatements(const Instance &server, const SemiSyncSettings &wanted)
 {
-    const SemiSync &now = job.instance.semiSync;
+    const SemiSync &now = server.semiSync;
     const SemiSyncWords &words = semiSyncWords(now.sourceWords);
     QStringList statements;
     const auto set = [&statements](const char *variable, const QString &value) {
@@ -35,10 +35,16 @@ Status setSemiSync(ServerJob &job, const SemiSyncSettings &wanted)
         set(words.waitPoint, wanted.isAfterSync ? u"AFTER_SYNC"_s : u"AFTER_COMMIT"_s);
     if (now.waitsWithoutReplicas != wanted.waitsWithoutReplicas)
         set(words.waitsWithoutReplicas, wanted.waitsWithoutReplicas ? u"ON"_s : u"OFF"_s);
-    if (now.waitForReplicaCount != wanted.waitCount && !job.instance.version.isMariaDb())
+    if (now.waitForReplicaCount != wanted.waitCount && !server.version.isMariaDb())
         statements << ReplicationWords::setSemiSyncCount(now.sourceWords, wanted.waitCount);
     if (wanted.enabled && !staysEnabled)
         statements << ReplicationWords::setSemiSyncMaster(now.sourceWords, true);
+    return statements;
+}
+
+Status setSemiSync(ServerJob &job, const SemiSyncSettings &wanted)
+{
+    const QStringList statements = semiSyncStatements(job.instance, wanted);
     return statements.isEmpty() ? Status(Done{}) : job.link.execute(statements.join(u"; "));
 }
 

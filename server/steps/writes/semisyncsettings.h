@@ -13,6 +13,8 @@ namespace baton {
 
 /// Changes only what differs, and enables the master side last.
 Status setSemiSync(ServerJob &job, const SemiSyncSettings &wanted);
+/// What that executes.
+QStringList semiSyncStatements(const Instance &server, const SemiSyncSettings &wanted);
 
 /// The server_ids of the replicas that the master lists.
 Result<QSet<quint32>> connectedReplicas(ServerJob &job);

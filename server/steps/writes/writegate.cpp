@@ -4,6 +4,7 @@
 
 #include "model/planning/singlemaster.h"
 #include "server/mysql/dialect.h"
+#include "server/steps/replication/waitingsteps.h"
 #include "server/steps/writes/semisyncsettings.h"
 
 #include <future>
@@ -36,9 +37,8 @@ WriteGate::WriteGate(ServerJobs &jobs, const InstanceKey &target, const QList<Pe
 Status WriteGate::makeWritable(ServerJob &job) const
 {
     BATON_CHECK(m_verdict);
-    if (job.needsSemiSync)
-        BATON_CHECK(setSemiSync(job, kPolicySemiSync));
-    Status opened = job.link.execute(ReplicationWords(job.instance.version).setWriteable());
+    QStringList statements = job.needsSemiSync ? semiSyncStatements(job.instance, kPolicySemiSync) : QStringList();
+    Status opened = runAll(job, statements << ReplicationWords(job.instance.version).setWriteable());
     // The SQL thread of a server that stays a replica would wait for acknowledgements.
     if (!opened.ok() && opened.error().code == ErrorCode::Refused && job.needsSemiSync && job.instance.isReplica())
         (void)job.link.execute(ReplicationWords::setSemiSyncMaster(job.instance.semiSync.sourceWords, false));

@@ -25,7 +25,7 @@ private Q_SLOTS:
         QCOMPARE(seen.contact, Contact::Answered);
         QVERIFY(seen.lastSent == at(1s) && seen.lastComplete == at(1s));
         QVERIFY(seen.lastAnswered == at(1s + 30ms));
-        QVERIFY(seen.latency == 30ms);
+        QVERIFY(seen.latency == 30ms && seen.roundTrip == 30ms);
         QVERIFY(after.everSeen && !seen.partial && seen.failingSince == kNever);
         QCOMPARE(after.instance.serverId, quint32(7));
         QCOMPARE(after.key(), before.key());

@@ -22,6 +22,7 @@ public:
         m_admitted = admitted;
         note(u"recover", QStringLiteral("%1 of %2").arg(view.finding.key().host, cluster->alias));
     }
+    void prepareRecovery(const ClusterPtr &, const InstanceKey &) override {}
     void testReceiver(const ClusterPtr &, const InstanceKey &replica) override { note(u"restart", replica.host); }
     bool isHarmless(const Server &) const override { return harmless; }
     std::unique_ptr<MasterGuard> guard(const ServerPtr &demoted, MasterGuard::Callbacks callbacks) const override

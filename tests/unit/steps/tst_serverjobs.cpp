@@ -3,6 +3,7 @@
 #include "server/steps/serverjobs.h"
 #include "tests/support/handclock.h"
 #include "tests/support/latch.h"
+#include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"
 
 #include <sys/socket.h>
@@ -64,6 +65,57 @@ private Q_SLOTS:
         free.open();
         QVERIFY(passed.wait());
         QVERIFY(!done.ok() && !ran);
+    }
+
+    void aQuestionThatWasAskedAlongHoldsUntilSomethingMayHaveChanged()
+    {
+        const QString early = QStringLiteral("SELECT 1"), main = QStringLiteral("SELECT 2");
+        const ResultSet one = oneRow({{QStringLiteral("n"), QStringLiteral("1")}});
+        for (const bool reconnects : {false, true}) {
+            auto made = std::make_unique<ScriptedSession>();
+            ScriptedSession &script = made->then({one, ResultSet()}).then({});
+            PermittedSession session(std::move(made));
+            session.askAlong({early});
+            QVERIFY(session.ask(main).sets.first().isEmpty());
+            QCOMPARE(session.ask(early).sets.first().number(u"n"), 1);
+            QCOMPARE(script.asked(), QStringList{QStringLiteral("SELECT 1; SELECT 2")});
+            if (reconnects)
+                script.reconnect();
+            else
+                QVERIFY(session.execute(QStringLiteral("DO 1")).ok());
+            QVERIFY(session.ask(early).sets.isEmpty());
+            QCOMPARE(script.asked().last(), early);
+        }
+    }
+
+    void aRefusedQuestionThatWasAskedAlongDoesNotFailTheRequest()
+    {
+        auto made = std::make_unique<ScriptedSession>();
+        const ScriptedSession &script = made->then({}, ScriptedSession::error(1142)).then({ResultSet()});
+        PermittedSession session(std::move(made));
+        session.askAlong({QStringLiteral("SELECT 1")});
+        QVERIFY(!session.ask(QStringLiteral("SELECT 2")).error);
+        QCOMPARE(script.asked().last(), QStringLiteral("SELECT 2"));
+    }
+
+    void theLockIsAskedAlongOnlyOnAConnectionThatHadItAndCountsOnlyIfItIsGiven()
+    {
+        const auto lock = [](int isTaken) { return oneRow({{QStringLiteral("is_taken"), QString::number(isTaken)}}); };
+        auto made = std::make_unique<ScriptedSession>();
+        ScriptedSession &script = made->then({lock(1)}).then({lock(1), ResultSet()}).then({lock(0), ResultSet()});
+        PermittedSession session(std::move(made));
+        QVERIFY(!session.askForLockAlong());
+        QVERIFY(session.beginExclusive().ok());
+        for (const bool isGiven : {true, false}) {
+            session.endExclusive();
+            session.forgetAlong();
+            QVERIFY(session.askForLockAlong());
+            QVERIFY(!session.ask(QStringLiteral("SELECT 2")).error);
+            QCOMPARE(session.hasGotLockAlong(), isGiven);
+            QCOMPARE(session.beginExclusive().ok(), isGiven);
+        }
+        script.reconnect();
+        QVERIFY(!session.askForLockAlong());
     }
 
     void bringsTheReply()
