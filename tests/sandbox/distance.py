@@ -19,10 +19,9 @@ from .process import HANG_LIMIT, wait_until
 from .sandbox import Sandbox
 
 
-def _delays(round_trip_ms: int, jitter_ms: int) -> list[str]:
+def _delays(round_trip_ms: int) -> list[str]:
     """A round trip passes two filters in both directions, and a filter counts whole milliseconds."""
-    jitter = f"+{jitter_ms / 4:g}" if jitter_ms else ""
-    return ["-d", f"LR{math.ceil(round_trip_ms / 4)}{jitter}", "-d", f"RL{round_trip_ms // 4}{jitter}"]
+    return ["-d", f"LR{math.ceil(round_trip_ms / 4)}", "-d", f"RL{round_trip_ms // 4}"]
 
 
 @contextlib.contextmanager
@@ -59,14 +58,13 @@ def _delayed(network: Network, member: str, folder: pathlib.Path, options: list[
 
 
 @contextlib.contextmanager
-def apart(sandbox: Sandbox, round_trip_ms: int, jitter_ms: int = 0, loss_percent: float = 0) -> Iterator[None]:
-    """Within, any two members are that far apart. Connections stay open. The loss is that of a packet on its whole way."""
+def apart(sandbox: Sandbox, round_trip_ms: int) -> Iterator[None]:
+    """Within, any two members are that far apart. Connections stay open."""
     if sandbox.network is None:
         raise SandboxError("a delay needs a sandbox with network namespaces")
     if not (shutil.which("vde_switch") and shutil.which("wirefilter")):
         raise SandboxError("a delay needs vde_switch and wirefilter: apt-get install vde-switch vde-wirefilter")
-    options = [*_delays(round_trip_ms, jitter_ms), "-l", f"{loss_percent / 2:g}"]
     with contextlib.ExitStack() as wires:
         for member in sandbox.network.members:
-            wires.enter_context(_delayed(sandbox.network, member, pathlib.Path(sandbox.folder), options))
+            wires.enter_context(_delayed(sandbox.network, member, pathlib.Path(sandbox.folder), _delays(round_trip_ms)))
         yield
