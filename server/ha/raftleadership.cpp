@@ -255,14 +255,29 @@ Status RaftLeadership::listServers()
     return Done{};
 }
 
+/// A lease that has run out does not matter here: the log takes an entry only from the leader of its term.
+bool RaftLeadership::mayPropose(const RaftStatus &status) const
+{
+    return status.isLeader() && status.noQuorum.isEmpty() && status.term == m_lease.get()->term;
+}
+
 Outcome RaftLeadership::commit(const StoreCommand &command)
 {
     const std::shared_lock lock(m_handover);
     const auto now = status();
-    // A lease that has run out does not matter here: the log takes an entry only from the leader of its term.
-    if (!now->isLeader() || !now->noQuorum.isEmpty() || now->term != m_lease.get()->term)
+    if (!mayPropose(*now))
         return notStoredHere(whyNotLeading());
     return m_node.commit(entryOf(command, m_clock.wall()), now->term);
+}
+
+Status RaftLeadership::append(const StoreCommand &command)
+{
+    const std::shared_lock lock(m_handover);
+    const auto now = status();
+    if (!mayPropose(*now))
+        return Error{ErrorCode::Forbidden, whyNotLeading()};
+    m_node.append(entryOf(command, m_clock.wall()), now->term);
+    return Done{};
 }
 
 Outcome RaftLeadership::commitWhileLeading(const StoreCommand &command)

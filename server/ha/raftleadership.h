@@ -33,6 +33,7 @@ public:
 
     Outcome commit(const StoreCommand &command) override;
     Outcome commitWhileLeading(const StoreCommand &command) override;
+    Status append(const StoreCommand &command) override;
     bool leads() const override { return state().leads(m_clock.now()); }
     Wall now() const override { return m_clock.wall(); }
 
@@ -73,6 +74,7 @@ private:
     void noticeStatus();
     Status lead(quint64 term);
     Status listServers();
+    bool mayPropose(const RaftStatus &status) const;
     Outcome pulse(quint64 term);
     void watchOwnHealth();
     void handOverIfUnfit(const RaftStatus &status);

@@ -155,6 +155,11 @@ Outcome RaftNode::commit(const QByteArray &entry, quint64 term, Duration limit)
             {}};
 }
 
+void RaftNode::append(const QByteArray &entry, quint64 term)
+{
+    post([term, proposal = RaftEntry{0, entry}](RaftLoop &loop) { (void)loop.propose(proposal, term); });
+}
+
 Status RaftNode::catchUp(quint64 term)
 {
     BATON_CHECK(statusOf(commit({}, term)));

@@ -33,6 +33,8 @@ public:
     Status catchUp(quint64 term);
     /// Returns when this node's store has run the entry; Unknown after 2 s.
     Outcome commit(const QByteArray &entry, quint64 term);
+    /// Proposes it like commit(), and does not wait.
+    void append(const QByteArray &entry, quint64 term);
 
     // Only on the leader.
     Status addMember(const QString &name);

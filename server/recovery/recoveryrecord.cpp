@@ -164,9 +164,9 @@ void noteInRecovery(const QString &uid, const QString &message, const QString &n
                     Wall now)
 {
     logRecovery(uid, message);
-    const Outcome outcome = decisions.submit(decision::writeRecoveryStep(nodeHost, {0, uid, now, message}));
-    if (!outcome.applied())
-        logError(QStringLiteral("Cannot record \"%1\": %2").arg(message, outcome.message));
+    const Status posted = decisions.post(decision::writeRecoveryStep(nodeHost, {0, uid, now, message}));
+    if (!posted.ok())
+        logError(QStringLiteral("Cannot record \"%1\": %2").arg(message, posted.error().message));
 }
 
 } // namespace baton

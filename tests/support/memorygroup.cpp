@@ -6,6 +6,8 @@
 #include "server/store/raft/storeimage.h"
 #include "server/store/tables/instancetable.h"
 
+#include <thread>
+
 namespace baton::test {
 
 using namespace Qt::StringLiterals;
@@ -61,6 +63,19 @@ MemoryGroup::Leader::Leader(MemoryGroup &group, TempStore &store, const Clock &c
 }
 
 Outcome MemoryGroup::Leader::commit(const StoreCommand &command)
+{
+    if (const Duration roundTrip = m_group.roundTrip; roundTrip != Duration::zero())
+        std::this_thread::sleep_for(roundTrip);
+    return propose(command);
+}
+
+Status MemoryGroup::Leader::append(const StoreCommand &command)
+{
+    const Outcome outcome = propose(command);
+    return outcome.mayHold ? Status(Done{}) : Error{ErrorCode::Forbidden, outcome.message};
+}
+
+Outcome MemoryGroup::Leader::propose(const StoreCommand &command)
 {
     const std::lock_guard lock(m_group.m_mutex);
     if (!leads())

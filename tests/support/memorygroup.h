@@ -32,6 +32,7 @@ public:
                std::shared_ptr<const std::atomic<bool>> killed);
         Outcome commit(const StoreCommand &command) override;
         Outcome commitWhileLeading(const StoreCommand &command) override { return commit(command); }
+        Status append(const StoreCommand &command) override;
         bool leads() const override { return !*m_killed && m_deposed.load() == kNever; }
         Wall now() const override { return m_clock.wall(); }
 
@@ -49,6 +50,8 @@ public:
         QStringList differences();
 
     private:
+        Outcome propose(const StoreCommand &command);
+
         MemoryGroup &m_group;
         TempStore &m_store;
         ReplicatedStore m_machine;
@@ -68,6 +71,8 @@ public:
     /// A follower gets an empty store, and a snapshot.
     void replaceDisk();
 
+    std::atomic<Duration> roundTrip{}; ///< how long a commit waits for the majority
+
 private:
     struct Follower final : ReplicatedLog {
         explicit Follower(const QString &left = {}) : store(left) { store.db().replicateBy(*this); }
@@ -76,6 +81,10 @@ private:
             return {Outcome::State::Unknown, QStringLiteral("this node does not lead"), {}, false};
         }
         Outcome commitWhileLeading(const StoreCommand &command) override { return commit(command); }
+        Status append(const StoreCommand &command) override
+        {
+            return Error{ErrorCode::Forbidden, commit(command).message};
+        }
         bool leads() const override { return false; }
         Wall now() const override { return {}; }
 

@@ -41,7 +41,8 @@ Status record(Database &database, const Decision &decision, const Outcome &outco
     return Done{};
 }
 
-Outcome commitDecision(Database &database, ReplicatedLog &log, Decision decision)
+/// Tries the decision on this backend, and returns the command for the log.
+Result<StoreCommand> commandFor(Database &database, Decision decision)
 {
     const Result<int> tried = database.rehearse([&]() -> Status {
         // Each node names clusters by its own probes, and one may still call another cluster so.
@@ -59,8 +60,8 @@ Outcome commitDecision(Database &database, ReplicatedLog &log, Decision decision
     });
     // Decisions hold what people typed. One that this backend fails at would stop every node's, for good, once it stood in the log.
     if (!tried.ok() && tried.error().code == ErrorCode::Storage && !database.breaksConstraint(tried.error()))
-        return {Outcome::State::Unknown, tried.error().within(toString(decision.kind)).message, {}, false};
-    return log.commit(storeCommand(StoreOperation::Decide, decision));
+        return tried.error().within(toString(decision.kind));
+    return storeCommand(StoreOperation::Decide, decision);
 }
 
 } // namespace
@@ -154,8 +155,11 @@ Outcome StoreDecisionLog::submit(const Decision &decision)
         return rejected(
             QStringLiteral("%1: made by a newer Baton, or without a uuid; install the newer program here too")
                 .arg(toString(decision.kind)));
-    if (ReplicatedLog *log = m_database.log())
-        return commitDecision(m_database, *log, decision);
+    if (ReplicatedLog *log = m_database.log()) {
+        const Result<StoreCommand> command = commandFor(m_database, decision);
+        return command.ok() ? log->commit(*command)
+                            : Outcome{Outcome::State::Unknown, command.error().message, {}, false};
+    }
     Outcome outcome;
     bool isWritten = false; // all but the end of the transaction, whose answer may be lost
     const Status done = transactionFor(decision, m_database, [&]() -> Status {
@@ -170,6 +174,20 @@ Outcome StoreDecisionLog::submit(const Decision &decision)
     const Error error = done.error().within(toString(decision.kind));
     const bool known = error.code != ErrorCode::Storage && error.code != ErrorCode::Internal;
     return {known ? Outcome::State::Rejected : Outcome::State::Unknown, error.message, {}, isWritten};
+}
+
+Status DecisionLog::post(const Decision &decision)
+{
+    return statusOf(submit(decision));
+}
+
+Status StoreDecisionLog::post(const Decision &decision)
+{
+    ReplicatedLog *log = m_database.log();
+    if (!log)
+        return DecisionLog::post(decision);
+    BATON_TRY(command, commandFor(m_database, decision));
+    return log->append(command);
 }
 
 Status StoreDecisionLog::purge(Wall before)

@@ -75,6 +75,8 @@ class DecisionLog
 public:
     virtual ~DecisionLog() = default;
     virtual Outcome submit(const Decision &decision) = 0;
+    /// For a decision on which nothing depends. It need not be stored yet when this returns.
+    virtual Status post(const Decision &decision);
 };
 
 /// Applies each decision in one transaction with the record of its uuid in `baton_command`. With raft it goes through the replicated log
@@ -84,6 +86,7 @@ class StoreDecisionLog final : public DecisionLog
 public:
     explicit StoreDecisionLog(Database &database) : m_database(database) {}
     Outcome submit(const Decision &decision) override;
+    Status post(const Decision &decision) override;
     /// Drops the records of decisions older than `before`: replays that late are no longer recognised.
     Status purge(Wall before);
 

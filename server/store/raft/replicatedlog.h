@@ -65,6 +65,9 @@ public:
     virtual Outcome commit(const StoreCommand &command) = 0;
     /// The same for a record that lets its plan go on. Unknown, too, unless this node is sure to lead for a moment longer.
     virtual Outcome commitWhileLeading(const StoreCommand &command) = 0;
+    /// Does not wait, and tells only why it was not sent. The command is lost if this node ceases to lead before a majority has it;
+    /// otherwise it is applied before all that this node sends later.
+    virtual Status append(const StoreCommand &command) = 0;
     /// Whether commands are taken here. Never waits.
     virtual bool leads() const = 0;
     /// The time that the nodes agree on.

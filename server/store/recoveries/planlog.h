@@ -23,7 +23,7 @@ public:
     virtual Status replacePlan(const QString &uid, const Plan &plan, Wall at) = 0;
     /// Recorded before the step is carried out; again when it is carried out again.
     virtual Status beginStep(const StepRecord &step) = 0;
-    /// Recorded after it; NotFound when it never began.
+    /// Recorded after it; NotFound when it never began. With raft it does not wait: without this record, the step counts as interrupted.
     virtual Status endStep(const StepRecord &step) = 0;
     /// Records that this process still runs the plan. Forbidden when another one has taken it over; Storage when that is not known.
     virtual Status stillOurs(const QString &uid) = 0;

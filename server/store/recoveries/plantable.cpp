@@ -456,7 +456,7 @@ Status PlanTable::beginStep(const StepRecord &record)
 Status PlanTable::endStep(const StepRecord &record)
 {
     if (ReplicatedLog *log = m_database.log())
-        return goOnAfter(*log, storeCommand(StoreOperation::EndStep, m_owner, record));
+        return log->append(storeCommand(StoreOperation::EndStep, m_owner, record));
     // A step of an earlier revision may end after its plan was replaced: a checkpoint does.
     return recorded(record.recoveryUid, [&]() -> Status {
         qint64 seq = 0;

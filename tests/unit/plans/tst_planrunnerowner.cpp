@@ -156,6 +156,7 @@ private Q_SLOTS:
                 return command.operation == StoreOperation::RenewPlan ? Outcome() : log.commit(command);
             }
             Outcome commitWhileLeading(const StoreCommand &command) override { return commit(command); }
+            Status append(const StoreCommand &command) override { return log.append(command); }
             bool leads() const override { return true; }
             Wall now() const override { return log.now(); }
             ReplicatedLog &log;

@@ -44,6 +44,7 @@ public:
         return *outcome;
     }
     Outcome commitWhileLeading(const StoreCommand &command) override { return commit(command); }
+    Status append(const StoreCommand &command) override { return statusOf(commit(command), ErrorCode::Forbidden); }
     bool leads() const override { return isLeading; }
     Wall now() const override { return time; }
 
