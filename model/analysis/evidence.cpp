@@ -3,6 +3,7 @@
 #include "model/analysis/evidence.h"
 
 #include "model/analysis/testimony.h"
+#include "model/topology/roundtrips.h"
 
 #include <algorithm>
 #include <array>
@@ -216,7 +217,8 @@ bool isBeingTried(const Server &master, const EvidencePolicy &policy, Mono now)
 {
     const Observation &seen = master.observation;
     const bool underWay = seen.contact == Contact::Hanging && seen.errorNumber == 0;
-    return underWay && (seen.triedAnew == kNever || now - seen.triedAnew < policy.testPatience);
+    return underWay
+        && (seen.triedAnew == kNever || now - seen.triedAnew < policy.testPatience + kLoginRoundTrips * seen.roundTrip);
 }
 
 } // namespace

@@ -5,6 +5,7 @@
 #include "model/analysis/receivererror.h"
 #include "model/durability/serverrecord.h"
 #include "model/gtid/transactions.h"
+#include "model/topology/roundtrips.h"
 
 #include <algorithm>
 
@@ -132,13 +133,21 @@ Word silent(Word word, Silence silence, const QString &said)
     return say(std::move(word), silence == Silence::Listening ? Testimony::Silent : Testimony::NoTestimony, said);
 }
 
+/// How long a restarted IO thread may take to connect. MariaDB's does not report that it runs until its handshake is over.
+Duration patienceOfTest(const Server &replica, const Loss &loss)
+{
+    const Duration roundTrip = std::max(replica.observation.roundTrip, loss.master.observation.roundTrip);
+    return loss.policy.testPatience
+        + (linkOf(replica).isPreparing ? kHandshakeRoundTrips : kLoginRoundTrips) * roundTrip;
+}
+
 /// The testimony of a receiver that Baton restarted to test the master and that was not seen connected since.
 Word wordOfTest(Word word, const Loss &loss)
 {
     const Server &replica = *word.replica;
     const Replication &link = linkOf(replica);
     const Mono restarted = replica.observation.receiverTested;
-    const Mono end = restarted + loss.policy.testPatience;
+    const Mono end = restarted + patienceOfTest(replica, loss);
     const QString restartedText =
         QStringLiteral("%1; restarted %2 to test the master").arg(receiverText(replica), ago(restarted, loss));
     const bool wasConnected = replica.observation.testedWhileConnected;
@@ -257,7 +266,8 @@ Word askedWord(Word word, const Loss &loss)
         return say(std::move(word), Testimony::Unreachable, QStringLiteral("does not respond: %1").arg(seen.errorText));
     case Contact::Hanging:
         // A witness that is merely slow must still count.
-        if (seen.failingSince != kNever && loss.now - seen.failingSince < loss.policy.testPatience)
+        if (seen.failingSince != kNever
+            && loss.now - seen.failingSince < loss.policy.testPatience + kLoginRoundTrips * seen.roundTrip)
             return say(std::move(word), Testimony::NotFresh, QStringLiteral("has not responded yet"));
         return say(std::move(word), Testimony::Unreachable, QStringLiteral("does not respond: %1").arg(seen.errorText));
     case Contact::Alive:

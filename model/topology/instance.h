@@ -69,6 +69,7 @@ struct Replication {
     QString user;                      ///< Master_User
     Stall ioThreadWaits = Stall::None; ///< DiskFull or RelayLogLimit, if the state of the IO thread says so; not stored
     Stall stall = Stall::None;
+    bool isPreparing = false; ///< MariaDB's IO thread has logged in to its source, and does not read yet; not stored
     QString workerError; ///< MySQL 8 with parallel workers: the error to which lastSqlError only refers; not stored
     bool operator==(const Replication &) const = default;
 };

@@ -11,6 +11,9 @@ namespace baton {
 /// From the start of an IO thread until it acknowledges a commit, with a margin.
 constexpr int kHandshakeRoundTrips = 25;
 
+/// Until a new connection is logged in and has had a response, with TLS or with a lost packet.
+constexpr int kLoginRoundTrips = 8;
+
 /// Baton's longest round trip to those that respond. It stands in for the one between them, which Baton cannot measure.
 Duration longestRoundTrip(const QList<ServerPtr> &servers);
 

@@ -62,6 +62,9 @@ void KnownServers::record(Server server, bool urgent)
         || before->observation.address != server.observation.address
         || ServerIdentity::of(before->instance) != identity)
         m_addresses->note(key, server.observation.address, identity);
+    if (const Duration unit = AddressBook::kRoundTripUnit;
+        !before || before->observation.roundTrip / unit != server.observation.roundTrip / unit)
+        m_addresses->noteRoundTrip(key, server.observation.roundTrip);
     place(key, before ? before->instance.replication.master : InstanceKey{}, server.instance.replication.master);
     if (server.observation.failingSince == kNever)
         m_failing.remove(key);
@@ -136,6 +139,7 @@ Urgency KnownServers::urgencyOf(const InstanceKey &key) const
     const auto failing = [](const ServerPtr &one) { return one->observation.failingSince; };
     urgency.failing = failing(server) != kNever;
     urgency.crowd = m_crowd;
+    urgency.roundTrip = server->observation.roundTrip;
     urgency.demoted = isLostInRecovery(server->marks);
     if (urgency.hasReplicas && urgency.failing)
         urgency.troubleSince = failing(server);

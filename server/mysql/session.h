@@ -39,6 +39,8 @@ public:
     virtual void close() {}
     /// Whether its server accepts connections, now or within that time. Does not open the session.
     virtual bool isReachable(Duration /*patience*/) { return true; }
+    /// How long a request to its server takes on the network; zero if that is not known. Any thread.
+    virtual Duration roundTrip() const { return {}; }
     /// A function that breaks off whatever the session waits for. Any thread may call it, even after the session's end.
     virtual std::function<void()> canceller() const
     {

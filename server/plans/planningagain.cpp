@@ -4,6 +4,8 @@
 #include "model/planning/singlemaster.h"
 #include "server/plans/planrunner.h"
 
+#include <future>
+
 namespace baton {
 
 static QString comparedWithForecast(const Plan &plan, const Plan &forecast)
@@ -25,11 +27,14 @@ bool PlanRunner::passCheckpoint(int stage)
 {
     const Step step = m_result.plan.stages.at(stage).steps.first();
     StepRecord record{m_uid, stage, step, StepState::Started, {}, {}, {}, {}, {}};
-    if (const Status begun = begin(record); !begun.ok()) {
+    // The servers are only probed, so that need not wait for the record.
+    std::future<Status> beginning = std::async(std::launch::async, [this, &record] { return begin(record); });
+    Result<Plan> again = m_delegate.planAgain(m_lessons);
+    if (const Status begun = beginning.get(); !begun.ok()) {
         m_result.errors.append(begun.error().message);
         return false;
     }
-    const StepOutcome outcome = planAgain();
+    const StepOutcome outcome = replaceBy(std::move(again));
     if (m_handedOver)
         return false;
     end(record, outcome);
@@ -50,6 +55,11 @@ StepOutcome PlanRunner::planAgain(const QSet<InstanceKey> &silent)
             m_lessons.unable.remove(key);
         again = m_delegate.planAgain(m_lessons);
     }
+    return replaceBy(std::move(again));
+}
+
+StepOutcome PlanRunner::replaceBy(Result<Plan> again)
+{
     StepOutcome outcome;
     if (!again.ok()) {
         outcome = {again.error(), again.error().message};

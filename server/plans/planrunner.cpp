@@ -180,6 +180,8 @@ PlanRunner::Next PlanRunner::pass(int index)
     }
     if (stage.pointOfNoReturn && !m_result.pastNoReturn && !mayPassNoReturn(index))
         return Next::Stop;
+    if (m_result.pastNoReturn && index > m_passedAt)
+        awaitHandshakes();
     m_delegate.reached(m_result);
     const QList<Ended> ended = runStage(index);
     if (m_handedOver)
@@ -297,6 +299,7 @@ QList<PlanRunner::Ended> PlanRunner::runStage(int index)
     const std::optional<Duration> left = m_result.pastNoReturn ? std::nullopt : m_delegate.timeLeft();
     for (Step &step : steps) {
         step.starts = threadsToStart(step, m_former + m_done);
+        step.budget += timeForHandshake(step);
         step.budget = std::min(step.budget, left.value_or(step.budget));
     }
     std::vector<Ended> ended(size_t(steps.size()));
@@ -325,6 +328,7 @@ PlanRunner::Ended PlanRunner::runOne(int stage, const Step &step)
         (void)begin(ended.record);
     ended.status = outcome.status;
     ended.silent = outcome.silent;
+    ended.isInHandshake = outcome.isInHandshake;
     end(ended.record, outcome);
     return ended;
 }
@@ -377,6 +381,7 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
             [this](const QString &host) { return m_records.plans.virtualNameOf(host); },
             !m_result.plan.isChange() || m_result.plan.isSwitch(),
             m_result.plan.peers};
+        options.endsAtLogin = overlapsPromotion(step);
         if (!m_result.plan.managedMasters.isEmpty()) {
             options.guard = [records = durability(), plan = m_result.plan, step,
                              isPromoted = m_result.pastNoReturn
@@ -464,6 +469,8 @@ bool PlanRunner::absorb(const QList<Ended> &ended)
     for (const Ended &one : ended) {
         const Step &step = one.record.step;
         m_done.append(one.record);
+        if (one.isInHandshake)
+            m_inHandshake.append(one.record);
         if (!one.status.ok())
             resumeOthers(one.record);
         // These stop the IO thread for a moment, and no rollback may follow.

@@ -115,7 +115,8 @@ private:
     struct Ended {
         StepRecord record;
         Status status = Done{};
-        InstanceKey silent{}; ///< see StepOutcome
+        InstanceKey silent{};       ///< see StepOutcome
+        bool isInHandshake = false; ///< likewise
     };
     /// What comes after a stage.
     enum class Next {
@@ -135,6 +136,7 @@ private:
     bool movedNobody() const;
     bool passCheckpoint(int stage);
     StepOutcome planAgain(const QSet<InstanceKey> &silent = {});
+    StepOutcome replaceBy(Result<Plan> again);
     bool chooseAnother(const QList<Ended> &ended);
     QList<Ended> runStage(int index);
     Ended runOne(int stage, const Step &step);
@@ -161,6 +163,9 @@ private:
     InstanceKey replacedBy(const Step &step) const;
     bool absorb(const QList<Ended> &ended);
     void readSuccessor();
+    bool overlapsPromotion(const Step &step) const;
+    Duration timeForHandshake(const Step &step);
+    void awaitHandshakes();
     static bool isPromotion(const QList<Ended> &ended);
     bool acceptsWritesAllTheSame(const QList<Ended> &ended);
     bool promotesAnother(const QList<Ended> &ended);
@@ -182,13 +187,14 @@ private:
         std::atomic<bool> isRefused{false}; ///< a statement was not permitted
     };
     const std::shared_ptr<Ownership> m_ownership = std::make_shared<Ownership>();
-    QList<StepRecord> m_former;     ///< of the process that began the plan
-    QList<StepRecord> m_done;       ///< of this execution
-    QList<StepRecord> m_unrestored; ///< see PlanEnd
-    int m_passedAt = -1;            ///< the stage at which this execution passed the point of no return
-    bool m_isAnnounced = false;     ///< the delegate takes that point for passed
-    QSet<int> m_alreadyDone;        ///< ids of the newest revision that need not be repeated
-    Mailbox<Decision> m_unstored;   ///< see Execution::unstored
+    QList<StepRecord> m_former;      ///< of the process that began the plan
+    QList<StepRecord> m_done;        ///< of this execution
+    QList<StepRecord> m_inHandshake; ///< those of m_done for which awaitHandshakes() has to wait
+    QList<StepRecord> m_unrestored;  ///< see PlanEnd
+    int m_passedAt = -1;             ///< the stage at which this execution passed the point of no return
+    bool m_isAnnounced = false;      ///< the delegate takes that point for passed
+    QSet<int> m_alreadyDone;         ///< ids of the newest revision that need not be repeated
+    Mailbox<Decision> m_unstored;    ///< see Execution::unstored
     Lessons m_lessons;
     QSet<InstanceKey> m_triedTwice;  ///< servers that did not respond during a step, and got a second attempt
     QList<InstanceKey> m_unprepared; ///< servers that get no new master, because a step before that failed

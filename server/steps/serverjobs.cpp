@@ -19,45 +19,63 @@ void PermittedSession::forgetAlong()
     m_responses.clear();
 }
 
+/// Ends in an error unless this session has got the lock: no variable can be set to NULL.
+static QString lockOrFail()
+{
+    return lockQuestion(0)
+        + QStringLiteral("; SET SESSION autocommit = IF(IS_USED_LOCK('baton-change') = CONNECTION_ID(), 1, NULL)");
+}
+
 Answer PermittedSession::ask(const QString &statements)
 {
     if (m_respondedOn == m_session->opened() && m_responses.contains(statements))
         return m_responses.value(statements);
+    Answer answer = m_along.isEmpty() ? m_session->ask(statements) : askWithAlong(statements);
+    m_askedWithLock = holdsLock() ? std::optional(std::chrono::steady_clock::now()) : std::nullopt;
+    return answer;
+}
+
+Answer PermittedSession::askWithAlong(const QString &statements)
+{
     const QStringList along = std::exchange(m_along, {});
-    if (along.isEmpty())
-        return m_session->ask(statements);
     Answer answer = m_session->ask((along + QStringList{statements}).join(u"; "));
     m_responses.clear();
     m_respondedOn = m_session->opened();
     for (const QString &question : along) {
         const qsizetype count = question.count(u"; ") + 1;
+        const bool isMissing = answer.sets.size() < count;
+        if (isMissing && answer.error && (answer.error->code != ErrorCode::Refused || !m_respondedOn))
+            return {{}, answer.error};
+        if (question == lockOrFail() && (isMissing || !answer.sets.first().flag(u"is_taken"))) {
+            const Status locked = beginExclusive();
+            return locked.ok() ? m_session->ask(statements) : Answer{{}, locked.error()};
+        }
         // The server has skipped everything after a question that it refused.
-        if (answer.sets.size() < count)
-            return answer.error && answer.error->code != ErrorCode::Refused ? Answer{{}, answer.error}
-                                                                            : m_session->ask(statements);
+        if (isMissing)
+            return m_session->ask(statements);
+        if (question == lockOrFail())
+            m_exclusive = m_respondedOn;
         m_responses.insert(question, {answer.sets.first(count), {}});
         answer.sets.remove(0, count);
     }
     return answer;
 }
 
-bool PermittedSession::askForLockAlong()
+void PermittedSession::askForLockAlong()
 {
-    if (!m_lockedOn || m_lockedOn != m_session->opened())
-        return false;
-    m_along.prepend(lockQuestion(0));
-    return true;
+    m_along.prepend(lockOrFail());
 }
 
-bool PermittedSession::hasGotLockAlong() const
+bool PermittedSession::hasJustAskedWithLock() const
 {
-    const Answer answer = m_responses.value(lockQuestion(0));
-    return m_respondedOn == m_session->opened() && !answer.sets.isEmpty() && answer.sets.first().flag(u"is_taken");
+    return m_askedWithLock && opened() && *opened() <= *m_askedWithLock
+        && std::chrono::steady_clock::now() - *m_askedWithLock < roundTrip() / 4;
 }
 
 Status PermittedSession::execute(const QString &statement)
 {
     forgetAlong();
+    m_askedWithLock.reset();
     if (m_permit)
         BATON_CHECK(m_permit());
     if (m_exclusive && m_exclusive != m_session->opened())
@@ -69,10 +87,6 @@ Status PermittedSession::execute(const QString &statement)
 Status PermittedSession::beginExclusive(const std::function<bool()> &mayEndHolder)
 {
     constexpr int kNoSuchThread = 1094;
-    if (hasGotLockAlong()) {
-        m_exclusive = m_session->opened();
-        return Done{};
-    }
     forgetAlong();
     const auto take = [this](int seconds) { return m_session->ask(lockQuestion(seconds)); };
     const bool wasOpen = m_session->opened().has_value();
@@ -95,7 +109,7 @@ Status PermittedSession::beginExclusive(const std::function<bool()> &mayEndHolde
                      QStringLiteral("session %1 holds the lock baton-change, and does not end")
                          .arg(answer.sets.first().number(u"holder")),
                      0};
-    m_lockedOn = m_exclusive = m_session->opened();
+    m_exclusive = m_session->opened();
     return Done{};
 }
 
@@ -152,6 +166,13 @@ void ServerJobs::connectAhead(const InstanceKey &key)
     lock.unlock();
     (void)job->link.open();
     opened.set_value();
+}
+
+Duration ServerJobs::roundTripTo(const InstanceKey &key)
+{
+    const std::lock_guard lock(m_mutex);
+    const std::shared_ptr<ServerJob> idle = m_free.value(key);
+    return idle ? idle->link.roundTrip() : m_connect(key, m_options)->roundTrip();
 }
 
 void ServerJobs::give(const InstanceKey &key, std::shared_ptr<ServerJob> job)

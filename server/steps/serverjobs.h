@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/topology/roundtrips.h"
 #include "server/core/workerpool.h"
 #include "server/discovery/probes/observing.h"
 #include "server/mysql/connection/link.h"
@@ -34,11 +35,13 @@ public:
     }
     void endExclusive() { m_exclusive.reset(); }
     bool isExclusive() const { return m_exclusive.has_value(); }
-    /// Lets beginExclusive() cost no round trip: the next request asks for the lock first. False, and nothing is asked, unless this
-    /// connection has had the lock, because only then no other session is likely to have it and to block that request.
-    bool askForLockAlong();
-    /// Whether the server has given this connection the lock in such a request.
-    bool hasGotLockAlong() const;
+    /// Whether the connection that is open has taken the lock.
+    bool holdsLock() const { return m_exclusive && m_exclusive == m_session->opened(); }
+    /// Like beginExclusive(), in the next request. If another session has the lock, the server skips the rest of that request, which that
+    /// session might block; it is sent again once the lock is taken.
+    void askForLockAlong();
+    /// Whether this connection had the lock in a request that has only just returned, and has changed nothing since.
+    bool hasJustAskedWithLock() const;
 
     /// Sends these questions at the beginning of the next request. Until a statement is executed or the connection changes, ask() then
     /// returns their responses without a round trip. No question may contain `; ` except between its statements.
@@ -53,12 +56,15 @@ public:
     void leaseAfterPause() override { m_session->leaseAfterPause(); }
     void close() override { m_session->close(); }
     bool isReachable(Duration patience) override { return m_session->isReachable(patience); }
+    Duration roundTrip() const override { return m_session->roundTrip(); }
     std::function<void()> canceller() const override { return m_session->canceller(); }
 
 private:
+    Answer askWithAlong(const QString &statements);
+
     const std::unique_ptr<Session> m_session;
-    std::optional<std::chrono::steady_clock::time_point> m_exclusive; ///< opened() of the connection with the lock
-    std::optional<std::chrono::steady_clock::time_point> m_lockedOn;  ///< likewise, but kept after endExclusive()
+    std::optional<std::chrono::steady_clock::time_point> m_exclusive;     ///< opened() of the connection with the lock
+    std::optional<std::chrono::steady_clock::time_point> m_askedWithLock; ///< when the last such request returned
     Permit m_permit;
     QStringList m_along;
     QHash<QString, Answer> m_responses;
@@ -73,9 +79,8 @@ struct ServerJob {
     /// For a server with several masters: the channel that the work is about; not set for the one
     /// that gives the server its place in the topology.
     std::optional<QString> channel;
-    bool holdsWriters = false;  ///< this connection has locked all tables: see holdWriters()
-    bool needsSemiSync = false; ///< a durability policy forbids making it writable without semi-sync
-    bool isFar = false;         ///< the look before this step took so long that saving round trips is worth a pause
+    bool holdsWriters = false;        ///< this connection has locked all tables: see holdWriters()
+    bool needsSemiSync = false;       ///< a durability policy forbids making it writable without semi-sync
     std::shared_future<void> opening; ///< of connectAhead()
     /// The links' heartbeat periods by channel, in seconds, once read; an empty text where the server does not tell.
     QHash<QString, QString> heartbeatPeriods;
@@ -86,6 +91,8 @@ struct ServerJob {
 
     /// Reads the server's state, but not which replicas it has; the error says why it could not be read completely.
     Status look(Extent extent = Extent::Brief);
+    /// The time of that many round trips to the server.
+    Duration roundTrips(int count) const { return count * link.roundTrip(); }
 };
 
 /// The connections with which one operation (a recovery, a receiver test) works, apart from the watch's. If its work
@@ -114,8 +121,8 @@ public:
     {
     }
 
-    /// Runs `work` over a connection to the server, on a pool thread, and waits for it at most `budget`. `Reply` travels by value.
-    /// After the budget it keeps waiting while `mayGoOn`, if given, is true.
+    /// Runs `work` over a connection to the server, on a pool thread, and waits for it at most `budget` and the round trips of a
+    /// login. `Reply` travels by value. After that it keeps waiting while `mayGoOn`, if given, is true.
     template<typename Reply>
     Result<Reply> with(const InstanceKey &key, Duration budget, std::function<Result<Reply>(ServerJob &)> work,
                        const std::function<bool()> &mayGoOn = {})
@@ -136,6 +143,7 @@ public:
         });
         std::unique_lock lock(call->mutex);
         const auto hasReply = [&call] { return call->reply.has_value(); };
+        budget += job->roundTrips(kLoginRoundTrips);
         Duration wait = budget;
         while (!call->done.wait_for(lock, wait, hasReply) && mayGoOn && mayGoOn())
             wait = 100ms;
@@ -153,6 +161,7 @@ public:
     /// Opens a connection for work that is about to come, unless there is one. Blocks. That work waits for it, and tells its errors.
     void connectAhead(const InstanceKey &key);
 
+    Duration roundTripTo(const InstanceKey &key);
     /// For work that begins from now on. `permit` is called on pool threads, also after the work was given up.
     void permitBy(PermittedSession::Permit permit);
 

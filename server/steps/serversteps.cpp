@@ -219,6 +219,7 @@ StepOutcome pointToOther(ServerJob &job, const Task &task)
     const Step &step = task.step;
     const InstanceKey master = task.address.keyFor(job.instance.replication);
     NewMaster to{master, step.starts, step.text, task.place.at, master != step.other};
+    to.endsAtLogin = task.options.endsAtLogin;
     return released(job, [&] {
         if (const Status free = awaitRepointable(job, to, *task.watch); !free.ok())
             return failed(free.error());
@@ -374,11 +375,8 @@ StepOutcome carryOut(ServerJob &job, const Task &task)
     const StepRow &row = *rowOf(task.step.kind);
     job.channel = task.step.channel;
     const DurabilityGuard guard = waitsBehindCommits(task.step.kind) ? DurabilityGuard() : task.options.guard;
-    constexpr Duration kFar = 20ms;
-    const Mono began = task.clock.now();
     if (const Status looked = lookBeforeStep(job, row.kind, row.reads, guard); !looked.ok())
         return failed(looked.error());
-    job.isFar = task.clock.now() - began > kFar;
     // The caller has timed out: do not change the server now.
     if (task.deadline.passed(task.clock.now()))
         return failed(
@@ -499,7 +497,8 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
     const Result<MasterAddress> address = addressFor(jobs, step, options);
     if (!address.ok())
         return failed(address.error());
-    const Deadline deadline{clock.now() + step.budget};
+    const Duration budget = step.budget + kLoginRoundTrips * jobs.roundTripTo(step.target);
+    const Deadline deadline{clock.now() + budget};
     if (step.kind == StepKind::AwaitReceived)
         return awaitReceived(jobs, step, deadline);
     if (step.kind == StepKind::AwaitCopy)
@@ -516,7 +515,7 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
     std::optional<PromotionLock> lock;
     if (step.kind == StepKind::SetWriteable) {
         lock.emplace(jobs, options.peers);
-        task.deadline = {clock.now() + step.budget};
+        task.deadline = {clock.now() + budget};
         task.gate = WriteGate(jobs, step.target, options.peers);
         if (!task.gate.verdict().ok())
             return failed(task.gate.verdict().error());

@@ -14,9 +14,10 @@ namespace baton {
 /// What a step on a server found and did.
 struct StepOutcome {
     Status status = Done{};
-    QString text;              ///< in words, for the record
-    InstanceKey silent{};      ///< the server that did not answer, or hung up; not set where all did
-    bool isIncomplete = false; ///< of a rollback that has succeeded, and must leave a setting for later
+    QString text;               ///< in words, for the record
+    InstanceKey silent{};       ///< the server that did not answer, or hung up; not set where all did
+    bool isIncomplete = false;  ///< of a rollback that has succeeded, and must leave a setting for later
+    bool isInHandshake = false; ///< see StepOptions::endsAtLogin
 };
 
 /// How far a successor had applied its master's binlog when it was made writable.
@@ -50,6 +51,7 @@ struct StepOptions {
     bool mayUseRealName = false; ///< if the virtual name is unusable: better than to lose the replica
     QList<Peer> peers{};         ///< asked before SetWriteable
     DurabilityGuard guard{};
+    bool endsAtLogin = false; ///< a PointTo may end when the IO thread has logged in; awaitHandshake() does the rest
 };
 
 /// Carries out one step on its target server (every StepKind but RunHooks, Checkpoint and those on Baton's own records)

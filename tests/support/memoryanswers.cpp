@@ -155,6 +155,7 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
     const GtidSet received = server.executed.united(link.retrieved);
     const bool isApplied = link.relayLog.isEmpty();
     const bool applies = link.applier != Thread::Stopped;
+    const bool isPreparing = server.isMariaDb() && link.receiver == Thread::Connecting && link.isInHandshake;
     // MySQL's coordinator has read all when one of its workers has the last transaction in hand.
     const bool isRead = isApplied || (!server.isMariaDb() && link.relayLog.size() == 1 && link.delay == 0);
     const QString ioError = link.receiverError == 0 ? QString()
@@ -173,7 +174,7 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
                 {u"Exec_Source_Log_Pos"_s, placeAfter(passedIn(theirs, server.executed, server))},
                 {u"Relay_Log_File"_s, u"relay.000001"_s},
                 {u"Relay_Log_Pos"_s, placeAfter(link.retrieved.intersected(server.executed).count())},
-                {u"Replica_IO_Running"_s, wordOf(link.receiver)},
+                {u"Replica_IO_Running"_s, isPreparing ? u"Preparing"_s : wordOf(link.receiver)},
                 {u"Replica_SQL_Running"_s, wordOf(link.applier)},
                 {u"Last_IO_Errno"_s, QString::number(link.receiverError)},
                 {u"Last_IO_Error"_s, inWordsOf(server, ioError)},

@@ -307,6 +307,7 @@ void MemoryFleet::flowWhenDue()
 bool MemoryFleet::isConnected(MemoryServer &replica, const MemoryServer *source)
 {
     MemoryServer::Link &link = replica.link;
+    link.isInHandshake = false;
     if (!source || !source->runs) {
         link.receiver = Thread::Connecting;
         link.receiverError = kUnreachable;
@@ -321,6 +322,7 @@ bool MemoryFleet::isConnected(MemoryServer &replica, const MemoryServer *source)
         link.connectsAt = now() + replica.handshake;
     if (link.connectsAt != kNever && now() < link.connectsAt) {
         m_due = std::min(m_due, link.connectsAt);
+        link.isInHandshake = link.receiverError == 0;
         return false;
     }
     link.connectsAt = kNever;

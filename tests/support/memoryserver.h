@@ -40,9 +40,10 @@ struct MemoryServer {
         bool receiverStops = false; ///< then, too
         /// Its source was lost within a transaction: a MySQL applier does not stop before it hears from another one.
         bool lacksRest = false;
-        QString sourceUuid;       ///< known from the first connection on
-        Mono connectsAt = kNever; ///< the end of its pause after a failed attempt, or of its handshake
-        bool isDamaged = false;   ///< its relay log cannot be opened until RESET REPLICA
+        QString sourceUuid;         ///< known from the first connection on
+        bool isInHandshake = false; ///< a MariaDB then reports that it has logged in
+        Mono connectsAt = kNever;   ///< the end of its pause after a failed attempt, or of its handshake
+        bool isDamaged = false;     ///< its relay log cannot be opened until RESET REPLICA
 
         bool exists() const { return !source.host.isEmpty(); }
         QString next() const { return relayLog.isEmpty() ? QStringLiteral("none") : relayLog.first(); }

@@ -194,7 +194,9 @@ void noteAnswer(const Server &before, const ProbeResult &result, const AttemptTi
     seen.lastSeenWall = times.wall;
     seen.latency = times.done - times.sent;
     const Duration usual = before.observation.roundTrip;
-    seen.roundTrip = usual == Duration::zero() ? seen.latency : std::min(seen.latency, usual + usual / 4 + 1us);
+    // Time limits grow with it, so a server that is only slow must not raise it for ever.
+    constexpr Duration kLongest = 1s;
+    seen.roundTrip = std::min({seen.latency, kLongest, usual == Duration::zero() ? kLongest : usual + usual / 4 + 1us});
     seen.errorNumber = result.error ? result.error->native : 0;
     seen.errorText = result.error ? result.error->message : QString();
     if (!result.complete)

@@ -94,7 +94,8 @@ void PublishingPace::published(Mono began, Mono ended)
 
 Duration deadlineFor(const Urgency &urgency, const PaceOptions &options)
 {
-    return urgency.hasReplicas ? options.masterDeadline : options.leafDeadline;
+    constexpr int kRoundTrips = 4; // of a new connection, or of a packet that is lost twice
+    return (urgency.hasReplicas ? options.masterDeadline : options.leafDeadline) + kRoundTrips * urgency.roundTrip;
 }
 
 Extent extentFor(const Urgency &urgency, const Server &known, Duration sinceWhole)

@@ -27,6 +27,7 @@ struct Urgency {
     /// How many servers are in trouble now, in the whole fleet: failing masters and their replicas.
     qsizetype crowd = 0;
     qsizetype masters = 0; ///< servers with replicas, in the whole fleet
+    Duration roundTrip{};
 };
 
 /// The pause before the next probe: counted from the end of the last one while something is wrong, otherwise from its question. A master in

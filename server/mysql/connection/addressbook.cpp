@@ -33,6 +33,12 @@ void AddressBook::noteStaleName(const InstanceKey &key)
     m_entries[key].nameIsStale = QDeadlineTimer(kLongerThanTtl);
 }
 
+void AddressBook::noteRoundTrip(const InstanceKey &key, Duration roundTrip)
+{
+    const std::lock_guard lock(m_mutex);
+    m_entries[key].roundTrip = roundTrip - roundTrip % kRoundTripUnit;
+}
+
 void AddressBook::remove(const InstanceKey &key)
 {
     const std::lock_guard lock(m_mutex);

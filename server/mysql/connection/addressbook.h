@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/base/time.h"
 #include "model/topology/identity.h"
 
 #include <QDeadlineTimer>
@@ -15,10 +16,13 @@ namespace baton {
 class AddressBook
 {
 public:
+    static constexpr Duration kRoundTripUnit = 10ms;
+
     struct Entry {
         QString address; ///< empty for a server that is known by an IP address
         ServerIdentity identity;
         QDeadlineTimer nameIsStale{}; ///< until it expires, the address is tried before the name
+        Duration roundTrip{};         ///< rounded down to kRoundTripUnit
     };
 
     Entry find(const InstanceKey &key) const;
@@ -28,6 +32,7 @@ public:
     void note(const InstanceKey &key, const QString &address, const ServerIdentity &identity);
     /// The server was found at its noted address, while its name still leads to an older one.
     void noteStaleName(const InstanceKey &key);
+    void noteRoundTrip(const InstanceKey &key, Duration roundTrip);
     void remove(const InstanceKey &key);
 
 private:

@@ -129,6 +129,12 @@ bool Link::isReachable(Duration patience)
     return m_port->tryConnect(patience);
 }
 
+Duration Link::roundTrip() const
+{
+    const Duration probed = m_options.addressBook ? m_options.addressBook->find(m_key).roundTrip : Duration();
+    return probed != Duration::zero() ? probed : m_setupTime.load();
+}
+
 bool Link::lease()
 {
     const auto lifetime = std::chrono::seconds(m_options.lifetimeSeconds);
@@ -284,6 +290,7 @@ Result<ServerIdentity> Link::dial(const QString &host, bool readsIdentity)
         close();
         return failure(*fault, QStringLiteral("connecting"));
     }
+    m_setupTime = std::chrono::duration_cast<Duration>(std::chrono::steady_clock::now() - m_opened);
     return readsIdentity && !fault ? identityIn(last) : ServerIdentity();
 }
 

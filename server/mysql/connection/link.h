@@ -11,6 +11,7 @@
 #include "server/mysql/connection/route.h"
 #include "server/mysql/probe/probesession.h"
 
+#include <atomic>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -92,6 +93,8 @@ public:
     Status open() override;
     void close() override;
     bool isReachable(Duration patience) override;
+    /// That of the probes, or without them the time of this link's first request.
+    Duration roundTrip() const override;
     bool isOpen() const { return m_server.isOpen(); }
     quint64 interrupted() const override { return m_interrupted; }
     bool answersWithin(const QString &question, std::chrono::milliseconds patience) override;
@@ -159,7 +162,8 @@ private:
     std::shared_ptr<LinkBreaker> m_breaker = std::make_shared<LinkBreaker>();
     TlsExplainer m_explainer;
     LastAddress m_lastAddress;
-    bool m_needsTls = false;    ///< as this link learned it; used where there is no tlsRequirements
+    bool m_needsTls = false; ///< as this link learned it; used where there is no tlsRequirements
+    std::atomic<Duration> m_setupTime{};
     bool m_lacksRights = false; ///< the open connection was refused something; its rights are those of when it was made
     std::chrono::steady_clock::time_point m_opened;
     std::optional<std::chrono::steady_clock::time_point> m_triedTls; ///< in vain, after access had been denied

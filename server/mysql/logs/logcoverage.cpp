@@ -8,19 +8,26 @@
 
 namespace baton {
 
+static constexpr int kHeadEvents = 6; // format, GTID list and checkpoints come before the first transaction
+
+static QString headQuestion(const ResultSet &logs, qsizetype log)
+{
+    return QStringLiteral("SHOW BINLOG EVENTS IN %1 LIMIT %2")
+        .arg(sqlQuoted(logs.text(QStringLiteral("Log_name"), log)))
+        .arg(kHeadEvents);
+}
+
 /// The position before the first transaction in these logs; empty when that is not found. The logs of a MariaDB that was restored from a backup
 /// claim to hold everything. Without gtid_strict_mode it serves a replica that is behind the backup, and leaves out what is in between.
-static QString beforeFirstLogged(Session &session, const Instance &instance, const ResultSet &logs)
+static QString beforeFirstLogged(Session &session, const Instance &instance, const ResultSet &logs,
+                                 const Answer &oldestHead)
 {
-    constexpr int kHeadEvents = 6; // format, GTID list and checkpoints come before the first transaction
     constexpr qsizetype kMostLogs = 5;
     static const QRegularExpression kGtid(QStringLiteral("GTID ([0-9]+-[0-9]+)-([0-9]+)"));
     for (qsizetype log = 0; log < logs.size(); ++log) {
         if (log == kMostLogs)
             return {};
-        const Answer head = session.ask(QStringLiteral("SHOW BINLOG EVENTS IN %1 LIMIT %2")
-                                            .arg(sqlQuoted(logs.text(QStringLiteral("Log_name"), log)))
-                                            .arg(kHeadEvents));
+        const Answer head = log == 0 ? oldestHead : session.ask(headQuestion(logs, log));
         if (head.error)
             return {};
         const ResultSet &events = head.sets.first();
@@ -52,12 +59,13 @@ LogCoverage readLogCoverage(Session &session, const Instance &instance)
         && !(filters.text(QStringLiteral("Binlog_Do_DB")) + filters.text(QStringLiteral("Binlog_Ignore_DB"))).isEmpty();
     if (status.sets.size() < 2 || status.sets.last().size() == 0)
         return coverage;
-    const QString oldest = status.sets.last().text(QStringLiteral("Log_name"));
-    const Answer start = session.ask(QStringLiteral("SELECT BINLOG_GTID_POS(%1, 4) AS start").arg(sqlQuoted(oldest)));
-    if (start.error)
+    const ResultSet &logs = status.sets.last();
+    Answer oldest = session.ask(QStringLiteral("SELECT BINLOG_GTID_POS(%1, 4) AS start; %2")
+                                    .arg(sqlQuoted(logs.text(QStringLiteral("Log_name"))), headQuestion(logs, 0)));
+    if (oldest.sets.isEmpty())
         return coverage;
-    const QString claimed = start.sets.first().text(QStringLiteral("start"));
-    coverage.start = claimed.isEmpty() ? beforeFirstLogged(session, instance, status.sets.last()) : claimed;
+    const QString claimed = oldest.sets.takeFirst().text(QStringLiteral("start"));
+    coverage.start = claimed.isEmpty() ? beforeFirstLogged(session, instance, logs, oldest) : claimed;
     return coverage;
 }
 

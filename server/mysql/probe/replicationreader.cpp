@@ -115,6 +115,7 @@ void readLink(const ResultSet &set, qsizetype row, const QString &localNow, Repl
     link.masterGiven.port = int(number(u"Source_Port", u"Master_Port"));
     update(link.masterUuid, u"Source_UUID", u"Master_UUID");
     link.ioThread = state(u"Replica_IO_Running", u"Slave_IO_Running");
+    link.isPreparing = link.ioThread == ThreadState::Other && set.text(u"Slave_IO_Running", row) == u"Preparing";
     link.sqlThread = state(u"Replica_SQL_Running", u"Slave_SQL_Running");
     link.ioThreadWaits = waitOf(set.text(either(set, u"Replica_IO_State", u"Slave_IO_State"), row));
     update(link.read.file, u"Source_Log_File", u"Master_Log_File");

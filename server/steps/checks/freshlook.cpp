@@ -82,8 +82,7 @@ Server askedNow(ServerJobs &jobs, const FleetSnapshot &fleet, const ServerPtr &b
     if (!look.ok())
         return afterMissedDeadline(*before, sent, jobs.clock().now());
     Server after = afterProbe(*before, look->result, look->times);
-    if (before->observation.roundTrip != Duration::zero()) // this look has had to connect first
-        after.observation.roundTrip = before->observation.roundTrip;
+    after.observation.roundTrip = jobs.roundTripTo(before->key()); // this look has had to connect first
     nameMaster(fleet, before->instance, after.instance);
     if (look->result.complete && after.instance.version.isMariaDb())
         addLogStart(jobs, after.instance);

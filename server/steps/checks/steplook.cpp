@@ -18,20 +18,29 @@ static QStringList questionsBefore(const ServerJob &job, StepKind kind)
     return questions;
 }
 
+static Status lookWithLock(ServerJob &job, StepKind kind, Extent extent)
+{
+    // This step follows one that has waited for the SQL thread. Another look would tell nothing newer.
+    if (kind == StepKind::StopReplication && job.memory.extent == extent && !job.instance.isMultiSource()
+        && job.link.hasJustAskedWithLock()) {
+        job.link.continueExclusive(job.link.opened());
+        return Done{};
+    }
+    job.link.askForLockAlong();
+    job.link.askAlong(questionsBefore(job, kind));
+    BATON_CHECK(job.look(extent));
+    if (job.link.holdsLock())
+        return Done{};
+    // The look has had to reconnect. Its result counts only if the lock came first.
+    BATON_CHECK(job.link.beginExclusive());
+    return job.look(extent);
+}
+
 Status lookBeforeStep(ServerJob &job, StepKind kind, Extent extent, const DurabilityGuard &guard)
 {
     if (!guard)
         return job.look(extent);
-    // The state counts only if the server had given the lock before it reported that state.
-    bool isSeen = job.link.askForLockAlong();
-    if (isSeen) {
-        job.link.askAlong(questionsBefore(job, kind));
-        BATON_CHECK(job.look(extent));
-        isSeen = job.link.hasGotLockAlong();
-    }
-    BATON_CHECK(job.link.beginExclusive());
-    if (!isSeen)
-        BATON_CHECK(job.look(extent));
+    BATON_CHECK(lookWithLock(job, kind, extent));
     BATON_TRY(needsSemiSync, guard(job.instance));
     job.needsSemiSync = needsSemiSync;
     return Done{};

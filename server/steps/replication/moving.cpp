@@ -307,13 +307,14 @@ std::optional<StepOutcome> detachCaughtUpReplica(ServerJob &job)
     const QString text = QStringLiteral("detached from %1").arg(link.master.toString());
     if (!job.instance.version.isMariaDb())
         return ended(runAll(job, {words.stopReceiver(), words.changeHost(host)}), text);
-    // A semi-sync IO thread that stops in the ordinary way first logs in to its master once more.
-    Status done =
-        executeEither(job, job.isFar ? words.stopReplicationSoon() : words.stopReplication(), words.stopReplication());
-    // The relay log may have been rotated since it was looked at.
-    if (done.ok() && !job.link.execute(words.changeHostKeepingRelayLog(host, link)).ok())
-        done = job.link.execute(words.changeHost(host));
-    return ended(done, text);
+    // A semi-sync IO thread that stops in the ordinary way first logs in to its master once more. The other way has a pause instead.
+    constexpr Duration kFar = 20ms;
+    const QString stop = job.link.roundTrip() >= kFar ? words.stopReplicationSoon() : words.stopReplication();
+    const Status kept = runAll(job, {stop, words.changeHostKeepingRelayLog(host, link)});
+    if (kept.ok() || kept.error().code != ErrorCode::Refused)
+        return ended(kept, text);
+    // A privilege for the first is missing, or the relay log has been rotated since it was looked at.
+    return ended(runAll(job, {words.stopReplication(), words.changeHost(host)}), text);
 }
 
 StepOutcome reattachMasterHost(ServerJob &job, const Clock &clock, Deadline deadline)

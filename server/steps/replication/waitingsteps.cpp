@@ -102,20 +102,22 @@ Status whileStanding(ServerJob &job, const std::function<Status()> &work)
 
 namespace {
 
-/// Waits until the receiver is connected or reports an error. It seems to run before its master has looked for the place
-/// in its binary logs; it is connected once the master has named one of them, or after half a second without an error.
-Status awaitConnected(ServerJob &job, const Clock &clock, Deadline deadline)
+/// Waits until the IO thread is connected or reports an error. It seems to run before its master has looked for the position in its binary
+/// logs; it is connected once the master has named one of them, or after a while without an error. False if it has only logged in.
+Result<bool> awaitConnected(ServerJob &job, const Clock &clock, Deadline deadline, bool endsAtLogin = false)
 {
-    constexpr Duration kAnswer = 500ms;
+    const Duration answer = 500ms + job.roundTrips(kHandshakeRoundTrips - kLoginRoundTrips);
     Mono runsSince = kNever;
     while (true) {
         BATON_CHECK(job.look());
         const Replication &link = job.instance.replication;
         if (link.ioThread == ThreadState::Running) {
             runsSince = runsSince == kNever ? clock.now() : runsSince;
-            if (!link.read.file.isEmpty() || clock.now() - runsSince >= kAnswer)
-                return Done{};
+            if (!link.read.file.isEmpty() || clock.now() - runsSince >= answer)
+                return true;
         }
+        if (endsAtLogin && (link.ioThread == ThreadState::Running || link.isPreparing))
+            return false;
         if ((link.ioThread == ThreadState::Stopped && link.lastIoErrno != 0) || lacksKeyOfMaster(link)
             || link.lastIoErrno == kAccessDenied)
             return Error{ErrorCode::Refused,
@@ -138,10 +140,11 @@ Status awaitConnected(ServerJob &job, const Clock &clock, Deadline deadline)
 
 Status checkLogsIn(ServerJob &job, const Clock &clock)
 {
-    const Deadline patience{clock.now() + 1s};
+    const Deadline patience{clock.now() + 1s + job.roundTrips(kLoginRoundTrips)};
     const Replication &link = job.instance.replication;
     BATON_CHECK(job.look(Extent::Links));
-    while (link.ioThread == ThreadState::Other && link.lastIoErrno == 0 && !patience.passed(clock.now())) {
+    while (link.ioThread == ThreadState::Other && !link.isPreparing && link.lastIoErrno == 0
+           && !patience.passed(clock.now())) {
         std::this_thread::sleep_for(5ms);
         BATON_CHECK(job.look(Extent::Links));
     }
@@ -231,17 +234,34 @@ StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Dea
     const QString name = to.master.toString();
     if (to.starts == Threads::Applier || to.starts == Threads::None)
         return {Done{}, QStringLiteral("points to %1; its IO thread was stopped by somebody and stays so").arg(name)};
-    const Status connected = awaitConnected(job, clock, deadline);
-    if (connected.ok() || !lacksKeyOfMaster(link))
-        return ended(connected, QStringLiteral("replicates from %1").arg(name));
+    const Result<bool> connected = awaitConnected(job, clock, deadline, to.endsAtLogin);
+    if (connected.ok() && !*connected)
+        return {.text = QStringLiteral("has logged in to %1").arg(name), .isInHandshake = true};
+    if (connected.ok())
+        return {Done{}, QStringLiteral("replicates from %1").arg(name)};
+    if (!lacksKeyOfMaster(link))
+        return failed(connected.error());
     const ReplicationWords change = changeWordsFor(job);
     if (const Status done = runAll(job, {change.stopReceiver(), change.fetchKey(), change.startReceiver()}); !done.ok())
         return failed(done.error());
-    return ended(
-        awaitConnected(job, clock, deadline),
-        QStringLiteral("replicates from %1; its account needs the master's public key there, which its IO thread "
-                       "fetches from now on")
-            .arg(name));
+    if (const Result<bool> again = awaitConnected(job, clock, deadline); !again.ok())
+        return failed(again.error());
+    return {Done{},
+            QStringLiteral("replicates from %1; its account needs the master's public key there, which its IO thread "
+                           "fetches from now on")
+                .arg(name)};
+}
+
+StepOutcome awaitHandshake(ServerJobs &jobs, const Step &step)
+{
+    const auto await = [step, &clock = jobs.clock(),
+                        deadline = Deadline{jobs.clock().now() + step.budget}](ServerJob &job) {
+        job.channel = step.channel;
+        return awaitConnected(job, clock, deadline);
+    };
+    const Result<bool> connected = jobs.with<bool>(step.target, step.budget + 100ms, await);
+    return connected.ok() ? StepOutcome{Done{}, QStringLiteral("replicates from %1").arg(step.other.toString())}
+                          : failed(connected.error());
 }
 
 StepOutcome fetch(ServerJob &job, const InstanceKey &donor, const QString &gtids, Deadline toConnect,

@@ -43,14 +43,15 @@ struct NewMaster {
     Coordinates place{};        ///< where it goes on in the master's log; empty: by GTID
     bool isVirtual = false;     ///< its former master may have had the same name
     bool keepsApplying = false; ///< its SQL thread cannot stop now
-    bool mayResetRelayLog =
-        false; ///< also if it has that master already; a change of the master discards the relay log anyway
+    /// Also if it has that master already; a change of the master discards the relay log anyway.
+    bool mayResetRelayLog = false;
+    bool endsAtLogin = false; ///< see StepOptions
 };
 /// Waits until the SQL thread can stop. A failover does not wait long for a MySQL, which can be repointed while that thread runs: it sets
 /// `to.keepsApplying`.
 Status awaitRepointable(ServerJob &job, NewMaster &to, SqlThreadWatch &watch);
-/// Gives the link another master, and then runs `afterwards`. An SQL thread that holds an unfinished transaction goes on meanwhile, and so does one
-/// that a backup keeps from stopping.
+/// Gives the link another master, and then runs `afterwards`. An SQL thread that holds an unfinished transaction goes on meanwhile, and so
+/// does one that a backup keeps from stopping.
 Status changeMaster(ServerJob &job, const NewMaster &to, const QStringList &afterwards = {});
 /// In the state before a step: the IO thread was connected, so a rollback calls checkLogsIn().
 constexpr QStringView kWasConnected = u"connected";
@@ -59,6 +60,8 @@ Status checkLogsIn(ServerJob &job, const Clock &clock);
 /// Makes the server replicate from there. If the receiver is started, waits until it is connected or reports an error.
 StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Deadline deadline);
 
+/// The rest of a PointTo that has ended at the login.
+StepOutcome awaitHandshake(ServerJobs &jobs, const Step &step);
 /// Replicates from `donor` until `gtids`, which the donor has applied, are applied here.
 /// Everything received before must have been applied.
 StepOutcome fetch(ServerJob &job, const InstanceKey &donor, const QString &gtids, Deadline toConnect,

@@ -61,21 +61,62 @@ StepOutcome awaitWriters(ServerJob &job, const Clock &clock, Deadline deadline)
     }
 }
 
-/// The statement gives up after a second, the shortest time that servers allow, because no client can write while it waits for a lock.
+/// The statements give up after a second, the shortest time that servers allow, because no client can write while they wait for a lock.
+static Status executeImpatiently(ServerJob &job, const QString &statements)
+{
+    const QString patience = QStringLiteral("SET SESSION lock_wait_timeout = ");
+    const Status done = job.link.execute(patience + QStringLiteral("1; ") + statements + QStringLiteral("; ") + patience
+                                         + QStringLiteral("DEFAULT"));
+    if (!done.ok() && done.error().code == ErrorCode::Refused)
+        (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
+    return done;
+}
+
+static StepOutcome outcomeOfReadOnly(ServerJob &job, const Status &done)
+{
+    constexpr int kLockWaitTimeout = 1205;
+    if (done.ok() || done.error().native != kLockWaitTimeout)
+        return ended(done, QStringLiteral("made read-only"));
+    return failed(blockedBySessions(QStringLiteral("%1 accepts writes as before, because a session holds a lock: %2"),
+                                    job.instance.key, whoHoldsLocks(job.link, job.instance.version)));
+}
+
 StepOutcome setReadOnly(ServerJob &job, const Policy &policy)
 {
     if (isReadOnly(job.instance, policy))
         return {Done{}, QStringLiteral("it was read-only already")};
-    const QString patience = QStringLiteral("SET SESSION lock_wait_timeout = ");
     const QString statement = ReplicationWords(job.instance.version).setReadOnly(policy.useSuperReadOnly);
-    const Status done = job.link.execute(patience + QStringLiteral("1; ") + statement + QStringLiteral("; ") + patience
-                                         + QStringLiteral("DEFAULT"));
-    constexpr int kLockWaitTimeout = 1205;
-    if (done.ok() || done.error().native != kLockWaitTimeout)
-        return ended(done, QStringLiteral("made read-only"));
-    (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
-    return failed(blockedBySessions(QStringLiteral("%1 accepts writes as before, because a session holds a lock: %2"),
-                                    job.instance.key, whoHoldsLocks(job.link, job.instance.version)));
+    return outcomeOfReadOnly(job, executeImpatiently(job, statement));
+}
+
+/// Locks all tables, in one request with `before`. If Baton's machine is lost, wait_timeout ends this session, and the lock with it.
+static Status lockAllTables(ServerJob &job, QStringList before = {})
+{
+    // Tells endForeignHold() which session this is. Some versions of Galera refuse it.
+    const Status named = job.link.execute(QStringLiteral("DO GET_LOCK(%1, 0)").arg(kHoldName));
+    if (!named.ok() && named.error().code != ErrorCode::Refused)
+        return named;
+    before << QStringLiteral("SET SESSION wait_timeout = 30") << QStringLiteral("FLUSH TABLES WITH READ LOCK");
+    const Status locked = executeImpatiently(job, before.join(u"; "));
+    job.holdsWriters = locked.ok();
+    return locked;
+}
+
+static Error blockedByWriter(ServerJob &job, const Error &error)
+{
+    const Error blocked = blockedBySessions(QStringLiteral("a session that ignores read_only writes on %1 (%2)"),
+                                            job.instance.key, whoHoldsLocks(job.link, job.instance.version));
+    return error.within(blocked.message).because(blocked.reason.code, blocked.reason.args);
+}
+
+/// For a writable MariaDB.
+static StepOutcome setReadOnlyAndHoldWriters(ServerJob &job, const Policy &policy)
+{
+    const Status done =
+        lockAllTables(job, {ReplicationWords(job.instance.version).setReadOnly(policy.useSuperReadOnly)});
+    if (!done.ok() && done.error().code == ErrorCode::Refused && job.look().ok() && job.instance.readOnly)
+        return failed(blockedByWriter(job, done.error()));
+    return outcomeOfReadOnly(job, done);
 }
 
 StepOutcome closeForHandover(ServerJob &job, const Policy &policy)
@@ -86,10 +127,11 @@ StepOutcome closeForHandover(ServerJob &job, const Policy &policy)
         return failed(events.error());
     Policy strict = policy;
     strict.useSuperReadOnly = policy.useSuperReadOnly || closesToAll(job.instance.version);
-    StepOutcome closed = setReadOnly(job, strict);
+    const bool doesBoth = job.instance.version.isMariaDb() && !job.instance.readOnly;
+    StepOutcome closed = doesBoth ? setReadOnlyAndHoldWriters(job, strict) : setReadOnly(job, strict);
     if (!closed.status.ok())
         return closed;
-    if (const Status held = holdWriters(job); !held.ok())
+    if (const Status held = doesBoth ? Status(Done{}) : holdWriters(job); !held.ok())
         return failed(held.error());
     if (!events.ok())
         closed.text += QStringLiteral("; a scheduled event is still on: %1").arg(events.error().message);
@@ -102,22 +144,8 @@ Status holdWriters(ServerJob &job)
 {
     if (!job.instance.version.isMariaDb())
         return Done{};
-    // Writes of accounts that ignore read_only may take long, and no other session can write while this lock waits for them:
-    // so it gives up after a second. If Baton's machine is lost, wait_timeout ends this session, and the lock with it.
-    const QString patience = QStringLiteral("SET SESSION lock_wait_timeout = ");
-    const Status locked =
-        job.link.execute(QStringLiteral("SET SESSION wait_timeout = 30; ") + patience
-                         + QStringLiteral("1; FLUSH TABLES WITH READ LOCK; ") + patience + QStringLiteral("DEFAULT"));
-    job.holdsWriters = locked.ok();
-    if (locked.ok()) {
-        // Tells endForeignHold() which session this is. Some versions of Galera refuse it.
-        (void)job.link.execute(QStringLiteral("DO GET_LOCK(%1, 0)").arg(kHoldName));
-        return locked;
-    }
-    (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
-    const Error blocked = blockedBySessions(QStringLiteral("a session that ignores read_only writes on %1 (%2)"),
-                                            job.instance.key, whoHoldsLocks(job.link, job.instance.version));
-    return locked.error().within(blocked.message).because(blocked.reason.code, blocked.reason.args);
+    const Status locked = lockAllTables(job);
+    return locked.ok() ? locked : blockedByWriter(job, locked.error());
 }
 
 Status freeWriters(ServerJob &job)

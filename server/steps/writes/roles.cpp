@@ -65,7 +65,7 @@ StepOutcome enableSemiSync(ServerJob &job, int count)
 
 StepOutcome enableSemiSyncIfAcknowledged(ServerJob &job, const Clock &clock)
 {
-    const Deadline deadline{clock.now() + 1s};
+    const Deadline deadline{clock.now() + 1s + job.roundTrips(kHandshakeRoundTrips)};
     const SemiSync &semiSync = job.instance.semiSync;
     while (!semiSync.masterEnabled && semiSync.clients < std::max(1, semiSync.waitForReplicaCount)) {
         if (deadline.passed(clock.now()))

@@ -48,6 +48,21 @@ private Q_SLOTS:
         QVERIFY(story.last().verdict != EvidenceVerdict::MasterDead);
     }
 
+    void aDistantReplicaGetsTimeForItsLoginAndMoreForItsHandshake()
+    {
+        for (const bool logsIn : {false, true}) {
+            Story story(1);
+            story.server(m).observation.roundTrip = 200ms;
+            story.at(5000).fails(m).shows(r1, kRunning).at(6000).restartsReceiver(r1);
+            story.server(r1).instance.replication.isPreparing = logsIn;
+            const int end = logsIn ? 12'000 : 8600;
+            story.at(end - 1).fails(m).shows(r1, kConnecting).look();
+            QVERIFY(story.last().verdict == EvidenceVerdict::Gathering);
+            story.at(end).fails(m).shows(r1, kConnecting).look();
+            QVERIFY(story.last().verdict == EvidenceVerdict::MasterDead);
+        }
+    }
+
     /// Replicas are cut off from a master whose locks then keep Baton's question waiting: a new connection shows that it lives.
     void aQuestionThatWaitsForALockIsNoDeath()
     {

@@ -43,6 +43,13 @@ class TstReadiness : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void theEstimateGrowsWithTheDistance()
+    {
+        Day day;
+        day.fleet.find(b).server().observation.roundTrip = 80ms;
+        QCOMPARE(day.readiness()->expected, Duration(1200ms));
+    }
+
     void whoWouldTakeOver()
     {
         Day day;

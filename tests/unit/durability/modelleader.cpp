@@ -326,7 +326,11 @@ bool Leader::await(State &state, const Step &step)
     case StepKind::Fetch:
     case StepKind::Align: return world.reaches(other) && catchUp(target, world.servers[other].log);
     case StepKind::AwaitReceived: return world.reaches(other) && catchUp(other, world.servers[target].has());
-    case StepKind::PointTo:
+    case StepKind::PointTo: {
+        // A failover does not wait for the handshake before the promotion, so the replica need never connect.
+        const Plan &plan = m_decisions.plan(state.run.plan).plan;
+        return world.servers[target].isConnected || (!plan.masterChange.isEmpty() && !plan.isSwitch());
+    }
     case StepKind::Attach: return world.servers[target].isConnected;
     default: return true;
     }

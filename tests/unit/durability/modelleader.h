@@ -41,7 +41,7 @@ private:
     bool runRecordStep(State &state, const Step &step);
     bool storeMasterChange(State &state);
     bool prepare(State &state, const Step &step, bool &needsSemiSync);
-    static bool await(State &state, const Step &step);
+    bool await(State &state, const Step &step);
     void endStep(State &state, const Step &step, bool succeeded) const;
     void rollBack(const State &state, const Successors &add);
     void repair(const State &state, const Successors &add);

@@ -152,6 +152,15 @@ private Q_SLOTS:
         QCOMPARE(after([](C &c) { c.stall(9s), c.policy.durability.aloneAfter = 10s; }), u"look");
     }
 
+    void aDistantReplicaGetsTimeForItsHandshake()
+    {
+        QCOMPARE(after([](C &c) {
+                     c.stall(7s), c.server("a").observation.roundTrip = 200ms, c.instance("m").commits.waiting = 0;
+                 }),
+                 u"look");
+        QCOMPARE(after([](C &c) { c.stall(10s), c.server("a").observation.roundTrip = 200ms; }), u"alone: alone a b");
+    }
+
     void aStrictMasterWithoutReplicasTakesNoThread()
     {
         QCOMPARE(after([](C &c) {

@@ -11,7 +11,7 @@ namespace {
 
 constexpr Duration kRoundTrip = 80ms;
 
-/// Each request takes one round trip. Connecting, probing and a replica's handshake take no time here.
+/// Each request takes one round trip. Connecting and probing take no time here.
 class DistantSession final : public Session
 {
 public:
@@ -27,6 +27,7 @@ public:
         return m_session->execute(statement);
     }
     std::optional<std::chrono::steady_clock::time_point> opened() const override { return m_session->opened(); }
+    Duration roundTrip() const override { return kRoundTrip; }
     bool isReachable(Duration patience) override { return m_session->isReachable(patience); }
 
 private:
@@ -50,13 +51,16 @@ class TstRoundTrips : public QObject
 {
     Q_OBJECT
 
-    /// From the end of writes on e1, which `begin` causes, until another server is writable.
-    qint64 roundTripsOf(const std::function<void(DrainSite &)> &begin)
+    using Event = std::function<void(DrainSite &)>;
+
+    /// From the end of writes on e1, which `begin` causes, until another server is writable. Then `afterwards` runs.
+    qint64 roundTripsOf(const Event &begin, Duration toRaftMajority = {}, const Event &afterwards = {})
     {
         std::atomic<Mono> stopped = kNever, resumed = kNever;
         DrainSite site(u"e1 e2 e3"_s, DurabilityPolicy::Lossless, moveBatonAway);
         site.servers.write(u"e1"_s, 3);
         VirtualTime::pass(20s);
+        site.world.group->roundTrip = toRaftMajority;
         site.servers.observe(this, [&](const MemoryServer &one) {
             const bool isWritable = one.runs && !one.isOn(u"read_only"_s);
             if (one.key.host == u"e1" && !isWritable && stopped.load() == kNever)
@@ -67,24 +71,72 @@ class TstRoundTrips : public QObject
         begin(site);
         const bool hasResumed = site.service->until([&] { return resumed.load() != kNever; });
         site.servers.observe(this, {});
+        if (afterwards)
+            afterwards(site);
         return hasResumed ? (resumed.load() - stopped.load()) / kRoundTrip : -1;
     }
+
+    static void switchOver(DrainSite &site)
+    {
+        QCOMPARE(site.service->make(u"graceful-master-takeover-auto"_s, u"e1"_s, u"e2"_s), QString());
+    }
+
+    static void killMaster(DrainSite &site) { site.servers.kill(u"e1"_s); }
+
+    static void killMasterOfSlowReplica(DrainSite &site)
+    {
+        site.servers.with(u"e3"_s, [](MemoryServer &e3) { e3.handshake = 25 * kRoundTrip; });
+        killMaster(site);
+    }
+
+    static Recovery endedRecovery(DrainSite &site)
+    {
+        site.service->until([&site] { return site.service->recorded().value(0).end != Wall(); });
+        return site.service->recorded().value(0);
+    }
+
+    static bool isMariaDb() { return flavorOfRun() == Flavor::MariaDB; }
 
 private Q_SLOTS:
     void initTestCase_data() { addFlavorsOfService(); }
 
     void aSwitchover()
     {
-        const auto switchOver = [](DrainSite &site) {
-            QCOMPARE(site.service->make(u"graceful-master-takeover-auto"_s, u"e1"_s, u"e2"_s), QString());
-        };
-        QCOMPARE(roundTripsOf(switchOver), flavorOfRun() == Flavor::MySQL ? 8 : 12);
+        QCOMPARE(roundTripsOf(switchOver), isMariaDb() ? 9 : 8);
+        QCOMPARE(roundTripsOf(switchOver, kRoundTrip), isMariaDb() ? 13 : 12);
     }
 
     void aFailover()
     {
-        QCOMPARE(roundTripsOf([](DrainSite &site) { site.servers.kill(u"e1"_s); }),
-                 flavorOfRun() == Flavor::MySQL ? 19 : 21);
+        QCOMPARE(roundTripsOf(killMaster), isMariaDb() ? 18 : 17);
+        QCOMPARE(roundTripsOf(killMaster, kRoundTrip), isMariaDb() ? 31 : 30);
+    }
+
+    void thePromotionDoesNotWaitForAHandshakeButTheRecoveryDoes()
+    {
+        if (!isMariaDb())
+            return; // the servers in memory tell a login from a handshake only as MariaDB
+        const auto checkEnd = [](DrainSite &site) {
+            const Recovery recovery = endedRecovery(site);
+            QVERIFY(recovery.successful && recovery.lostReplicas.isEmpty());
+            site.servers.with(
+                u"e3"_s, [](const MemoryServer &e3) { QCOMPARE(e3.link.receiver, MemoryServer::Thread::Running); });
+        };
+        QCOMPARE(roundTripsOf(killMasterOfSlowReplica, {}, checkEnd), roundTripsOf(killMaster));
+    }
+
+    void aReplicaThatDiesInItsHandshakeIsLostAndRejoinsLater()
+    {
+        if (!isMariaDb())
+            return;
+        roundTripsOf(killMasterOfSlowReplica, {}, [](DrainSite &site) {
+            site.servers.kill(u"e3"_s);
+            const Recovery recovery = endedRecovery(site);
+            QVERIFY(recovery.successful);
+            QCOMPARE(recovery.lostReplicas, (QList<InstanceKey>{{u"e3"_s, 3306}}));
+            site.servers.start(u"e3"_s);
+            QVERIFY(site.service->becomesQuiet().contains(u"e3<e2"));
+        });
     }
 };
 

@@ -42,6 +42,12 @@ struct Bench {
     }
 };
 
+ResultSet lockTaken(int isTaken)
+{
+    return oneRow(
+        {{QStringLiteral("is_taken"), QString::number(isTaken)}, {QStringLiteral("holder"), QStringLiteral("7")}});
+}
+
 } // namespace
 
 class TstServerJobs : public QObject
@@ -98,24 +104,34 @@ private Q_SLOTS:
         QCOMPARE(script.asked().last(), QStringLiteral("SELECT 2"));
     }
 
-    void theLockIsAskedAlongOnlyOnAConnectionThatHadItAndCountsOnlyIfItIsGiven()
+    void theLockCostsNoRequestOfItsOwnIfItIsFree()
     {
-        const auto lock = [](int isTaken) { return oneRow({{QStringLiteral("is_taken"), QString::number(isTaken)}}); };
         auto made = std::make_unique<ScriptedSession>();
-        ScriptedSession &script = made->then({lock(1)}).then({lock(1), ResultSet()}).then({lock(0), ResultSet()});
+        ScriptedSession &script = made->then({lockTaken(1), ResultSet(), ResultSet()});
         PermittedSession session(std::move(made));
-        QVERIFY(!session.askForLockAlong());
-        QVERIFY(session.beginExclusive().ok());
-        for (const bool isGiven : {true, false}) {
-            session.endExclusive();
-            session.forgetAlong();
-            QVERIFY(session.askForLockAlong());
-            QVERIFY(!session.ask(QStringLiteral("SELECT 2")).error);
-            QCOMPARE(session.hasGotLockAlong(), isGiven);
-            QCOMPARE(session.beginExclusive().ok(), isGiven);
-        }
+        session.askForLockAlong();
+        QCOMPARE(session.ask(QStringLiteral("SELECT 2")).sets.size(), 1);
+        QCOMPARE(script.asked().size(), 1);
+        QVERIFY(session.holdsLock());
         script.reconnect();
-        QVERIFY(!session.askForLockAlong());
+        QVERIFY(!session.holdsLock());
+    }
+
+    void aRequestIsSentAgainAfterTheHolderOfTheLockIsEnded()
+    {
+        constexpr int kWrongValue = 1231;
+        auto made = std::make_unique<ScriptedSession>();
+        const ScriptedSession &script = made->then({lockTaken(0)}, ScriptedSession::error(kWrongValue))
+                                            .then({lockTaken(0)})
+                                            .then({})
+                                            .then({lockTaken(1)})
+                                            .then({ResultSet()});
+        PermittedSession session(std::move(made));
+        session.askForLockAlong();
+        QVERIFY(!session.ask(QStringLiteral("SELECT 2")).error);
+        QVERIFY(session.holdsLock());
+        QCOMPARE(script.asked().at(2), QStringLiteral("KILL 7"));
+        QCOMPARE(script.asked().last(), QStringLiteral("SELECT 2"));
     }
 
     void bringsTheReply()
