@@ -44,6 +44,7 @@ baton_add_library(baton_cli
     commands/storedfleet.cpp
     tools/doctorrecords.cpp
     tools/haproxykeys.cpp
+    tools/haproxyretries.cpp
     tools/proxycommand.cpp
     verbs/changes.cpp
     verbs/drain.cpp

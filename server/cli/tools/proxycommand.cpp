@@ -6,6 +6,7 @@
 #include "model/text/printable.h"
 #include "server/cli/commands/storedfleet.h"
 #include "server/cli/tools/haproxykeys.h"
+#include "server/cli/tools/haproxyretries.h"
 #include "server/config/proxysettings.h"
 #include "server/core/listenaddress.h"
 #include "server/store/sql/database.h"
@@ -33,9 +34,7 @@ global
 
 constexpr QStringView kHaProxySections = uR"(listen %1
   bind :%2
-%3  retries 200
-  timeout connect 50ms
-  timeout queue 30s
+%3%8  timeout queue 30s
   server %4 127.0.0.1:1
 
 listen %5
@@ -112,7 +111,7 @@ QString haProxySections(const Cluster &cluster, const QString &alias, const Sett
     const QString writer = routed.haProxyWriterServers[alias];
     return kHaProxySections.arg(writer.section(u'/', 0, 0), routed.haProxyWriterPorts[alias], kHaProxyOptions,
                                 writer.section(u'/', 1), routed.haProxyReaderBackends[alias],
-                                routed.haProxyReaderPorts[alias], servers);
+                                routed.haProxyReaderPorts[alias], servers, haProxyRetries(longestConnectTime(cluster)));
 }
 
 /// The agent ports that baton.lua asks while the node beside this proxy is down. Empty unless each raft node has one, and a proxy.

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/tools/haproxykeys.h"
+#include "server/cli/tools/haproxyretries.h"
 #include "tests/support/testmain.h"
 
 #include <QRandomGenerator>
@@ -29,6 +30,14 @@ private Q_SLOTS:
             used << u"3310"_s;
             QCOMPARE(used.replaceInStrings(u"/master"_s, QString()).removeDuplicates(), 0);
         }
+    }
+
+    void theConnectTimeoutIsMoreThanTwiceTheDistanceAndClientsWaitTenSeconds()
+    {
+        QCOMPARE(haProxyRetries(0ms), u"  retries 200\n  timeout connect 50ms\n"_s);
+        QCOMPARE(haProxyRetries(24ms), u"  retries 200\n  timeout connect 50ms\n"_s);
+        QCOMPARE(haProxyRetries(80ms), u"  retries 50\n  timeout connect 200ms\n"_s);
+        QCOMPARE(haProxyRetries(900ms), u"  retries 10\n  timeout connect 1850ms\n"_s);
     }
 
     void thePortOfAnExistingRouteIsNotGuessed()
