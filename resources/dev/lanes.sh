@@ -101,7 +101,7 @@ prepare_lanes() {
   case " $1 " in *' packages '* | *' install '* | *' production '*) groups+=(package) ;; esac
   case " $1 " in *' chaos '*) groups+=(pointing) ;; esac
   case " $1 " in *' system-asan '* | *' system-mariadb '*) groups+=(backup) ;; esac
-  case " $1 " in *' publishing '*) groups+=(paging ansible) ;; esac
+  case " $1 " in *' publishing '*) groups+=(paging ansible distance) ;; esac
   case " $1 " in *' system-mysql56 '*) groups+=(npm) ;; esac
   case " $1 " in *'asan '* | *'tsan '* | *' fuzz '*) (need "${groups[@]}" clang) && return ;; esac
   need "${groups[@]}"

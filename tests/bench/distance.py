@@ -30,7 +30,7 @@ from .durability import DURABLE
 from .takeover import ACCOUNT
 
 ACTORS = ("script", "one node", "raft")
-SWITCHOVER, KILLED = "switchover", "master killed"
+SWITCHOVER, KILLED, HUNG = "switchover", "master killed", "master hangs"
 BUDGETS = {SWITCHOVER: 12, KILLED: 35}
 RAFT_ADDS = 8
 LIMIT = 120
@@ -107,11 +107,29 @@ def await_rest(baton: Baton, master: Node) -> dict:
     return dict(baton.wait_for(readiness, LIMIT, "the cluster is not ready"))
 
 
-def by_baton(cluster: Cluster, baton: Baton) -> Iterator[tuple[str, Outage]]:
+def alarms_during(batons: list[Baton], minutes: float) -> list[str]:
+    """What any node logs above the level INFO, its problems, and the reasons why the first would not fail over."""
+    logged, end = [len(baton.log_text()) for baton in batons], now() + minutes * 60
+    alarms: dict[str, None] = {}
+    while now() < end:
+        found = [f"problem: {one['code']}" for baton in batons for one in baton.findings()]
+        found += [f"not ready: {one['blockers']}" for one in batons[0].get("v2/readiness") if not one["ready"]]
+        found += [one["protection"]["state"] for one in batons[0].get("v2/readiness") if one["protection"]["state"] != "protected"]
+        alarms |= {f"{time.strftime('%H:%M')} {text}": None for text in found}
+        time.sleep(1)
+    lines = [line for baton, began in zip(batons, logged, strict=True) for line in baton.log_text()[began:].splitlines()]
+    return [*alarms, *(line for line in lines if " INFO " not in line)]
+
+
+def by_baton(cluster: Cluster, batons: list[Baton], options: argparse.Namespace) -> Iterator[tuple[str, Outage]]:
     n1, n2, _ = cluster.sandbox.nodes
+    baton = batons[0]
     baton.discover("n1")
     baton.wait_discovered("n1", 3, LIMIT)
     await_rest(baton, n1)
+    if options.watch:
+        alarms = alarms_during(batons, options.watch)
+        _report.tell("\n".join([f"{len(alarms)} alarms in {options.watch:g} minutes", *alarms]))
     order = f"graceful-master-takeover-auto/{n1.address}/{n2.address}".replace(":", "/")
     planned = baton.api(f"{order}?plan=1", timeout=LIMIT)
     baton.get(order, timeout=LIMIT)
@@ -119,22 +137,23 @@ def by_baton(cluster: Cluster, baton: Baton) -> Iterator[tuple[str, Outage]]:
     baton.get("ack-all-recoveries?comment=bench")
     baton.api(f"register-candidate/{n1.host}/{n1.port}/prefer")
     ready, logged = await_rest(baton, n2), len(baton.log_text())
-    outage = cluster.outage(cluster.sandbox.fault("n2", "kill9"), "n1")
+    outage = cluster.outage(cluster.sandbox.fault("n2", "hang" if options.hang else "kill9"), "n1")
     baton.wait_recovered(n2.address, LIMIT)
     went_alone = "commits alone" in baton.log_text()[logged:]
-    yield KILLED, dataclasses.replace(outage, estimate=ready["expectedOutageMs"] / 1000, went_alone=went_alone)
+    estimate = None if options.hang else ready["expectedOutageMs"] / 1000
+    yield HUNG if options.hang else KILLED, dataclasses.replace(outage, estimate=estimate, went_alone=went_alone)
 
 
 @contextlib.contextmanager
-def leader(sandbox: Sandbox, actor: str, binary: str) -> Iterator[Baton]:
-    """Under raft, the leader is beside neither master."""
+def running_nodes(sandbox: Sandbox, actor: str, binary: str) -> Iterator[list[Baton]]:
+    """The leader comes first. Under raft, it is beside neither master."""
     if actor == "one node":
         with Baton(sandbox, binary, SETTINGS) as baton:
-            yield baton
+            yield [baton]
         return
     with contextlib.closing(RaftGroup(sandbox, binary, SETTINGS, ("n1", "n2", "n3"))) as group:
         group.start()
-        yield group.lead_by(group.nodes[2])
+        yield [group.lead_by(group.nodes[2]), *group.nodes[:2]]
 
 
 def statements_during(sandbox: Sandbox, outage: Outage, round_trip: float) -> list[tuple[float, str]]:
@@ -167,7 +186,7 @@ def tell_timeline(events: list[tuple[float, str]], outage: Outage, round_trip: f
 def one_round(name: str, round_trip_ms: int, actor: str, options: argparse.Namespace) -> Iterator[tuple[str, Outage]]:
     logs = ("--general-log=1", "--log-output=TABLE") if options.statements else ()
     with Sandbox.up(options.name, flavor=name, nodes=3, semi_sync=True, netns=True, options=(*DURABLE, *logs), baton=options.baton,
-                    replace=True) as sandbox, apart(sandbox, round_trip_ms), contextlib.ExitStack() as ending:
+                    replace=True) as sandbox, apart(sandbox, round_trip_ms, options.unsteady), contextlib.ExitStack() as ending:
         sandbox.master.sql("SET GLOBAL read_only = 0")  # otherwise it is known to start writable
         writers = {node.name: sandbox.writer(rate=200, timeout=LIMIT, nodes=[node.name], home=node.name) for node in sandbox.nodes}
         for writer in writers.values():
@@ -177,12 +196,12 @@ def one_round(name: str, round_trip_ms: int, actor: str, options: argparse.Names
         if actor == "script":
             yield from by_script(cluster)
             return
-        baton = ending.enter_context(leader(sandbox, actor, options.baton))
-        for event, outage in by_baton(cluster, baton):
+        batons = ending.enter_context(running_nodes(sandbox, actor, options.baton))
+        for event, outage in by_baton(cluster, batons, options):
             yield event, outage
             if options.steps or options.statements:
                 statements = statements_during(sandbox, outage, round_trip_ms / 1000) if options.statements else []
-                tell_timeline(steps_during(baton, outage) + statements, outage, round_trip_ms / 1000)
+                tell_timeline(steps_during(batons[0], outage) + statements, outage, round_trip_ms / 1000)
         lost = [row for writer in writers.values() for row in writer.lost("n1")]
         if lost:
             raise SystemExit(f"{len(lost)} acknowledged rows are lost")
@@ -196,7 +215,7 @@ def measure(name: str, round_trip_ms: int, options: argparse.Namespace) -> Itera
             outages[event, actor].append(outage)
     for (event, actor), all_rounds in sorted(outages.items()):
         milliseconds = statistics.median(one.seconds for one in all_rounds) * 1000
-        budget = BUDGETS[event] + (RAFT_ADDS if actor == "raft" else 0)
+        budget = BUDGETS.get(event, 0) + (RAFT_ADDS if actor == "raft" else 0)
         trips = milliseconds / round_trip_ms
         estimates = [one.estimate * 1000 for one in all_rounds if one.estimate]
         yield [name, str(round_trip_ms), event, actor, f"{milliseconds:.0f}",
@@ -210,6 +229,9 @@ def main() -> int:
     parser.add_argument("--round-trips", type=_report.numbers, default=[2, 80], help="in milliseconds, even numbers (default: 2,80)")
     parser.add_argument("--actor", action="append", choices=ACTORS, help="repeat for more (default: all)")
     parser.add_argument("-n", "--rounds", type=int, default=5, help="each with new servers (default: 5)")
+    parser.add_argument("--hang", action="store_true", help="Baton's master hangs instead of being killed")
+    parser.add_argument("--unsteady", action="store_true", help="the delay varies, and 1 %% of the packets is lost")
+    parser.add_argument("--watch", type=float, default=0, metavar="MINUTES", help="first list Baton's false alarms for that long")
     parser.add_argument("--steps", action="store_true", help="show after how many round trips each of Baton's steps begins")
     parser.add_argument("--statements", action="store_true", help="show that also for each statement, from the servers' general logs")
     parser.add_argument("--name", default="bench-distance", help="of the sandbox")

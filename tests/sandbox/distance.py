@@ -19,9 +19,10 @@ from .process import HANG_LIMIT, wait_until
 from .sandbox import Sandbox
 
 
-def _delays(round_trip_ms: int) -> list[str]:
+def _filtering(round_trip_ms: int, unsteady: bool) -> list[str]:
     """A round trip passes two filters in both directions, and a filter counts whole milliseconds."""
-    return ["-d", f"LR{math.ceil(round_trip_ms / 4)}", "-d", f"RL{round_trip_ms // 4}"]
+    jitter, loss = (f"+{round_trip_ms // 20}", ["-l", "0.5"]) if unsteady else ("", [])
+    return ["-d", f"LR{math.ceil(round_trip_ms / 4)}{jitter}", "-d", f"RL{round_trip_ms // 4}{jitter}", *loss]
 
 
 @contextlib.contextmanager
@@ -58,13 +59,14 @@ def _delayed(network: Network, member: str, folder: pathlib.Path, options: list[
 
 
 @contextlib.contextmanager
-def apart(sandbox: Sandbox, round_trip_ms: int) -> Iterator[None]:
-    """Within, any two members are that far apart. Connections stay open."""
+def apart(sandbox: Sandbox, round_trip_ms: int, unsteady: bool = False) -> Iterator[None]:
+    """Within, any two members are that far apart. Connections stay open. If `unsteady`, that varies by 20 %, and 1 % of packets is lost."""
     if sandbox.network is None:
         raise SandboxError("a delay needs a sandbox with network namespaces")
     if not (shutil.which("vde_switch") and shutil.which("wirefilter")):
         raise SandboxError("a delay needs vde_switch and wirefilter: apt-get install vde-switch vde-wirefilter")
     with contextlib.ExitStack() as wires:
+        options = _filtering(round_trip_ms, unsteady)
         for member in sandbox.network.members:
-            wires.enter_context(_delayed(sandbox.network, member, pathlib.Path(sandbox.folder), _delays(round_trip_ms)))
+            wires.enter_context(_delayed(sandbox.network, member, pathlib.Path(sandbox.folder), options))
         yield

@@ -42,7 +42,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins", "draining")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing", "durability", "repairing")
 PUBLISHING = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging", "wrongroutes", "proxyfaults",
-              "drilling", "sites", "patching")
+              "drilling", "sites", "patching", "farapart")
 PUBLISHING_SLOWLY = ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
