@@ -188,7 +188,9 @@ def one_round(name: str, round_trip_ms: int, actor: str, options: argparse.Names
     with Sandbox.up(options.name, flavor=name, nodes=3, semi_sync=True, netns=True, options=(*DURABLE, *logs), baton=options.baton,
                     replace=True) as sandbox, apart(sandbox, round_trip_ms, options.unsteady), contextlib.ExitStack() as ending:
         sandbox.master.sql("SET GLOBAL read_only = 0")  # otherwise it is known to start writable
-        writers = {node.name: sandbox.writer(rate=200, timeout=LIMIT, nodes=[node.name], home=node.name) for node in sandbox.nodes}
+        rate = 10 if options.watch else 200
+        writers = {node.name: sandbox.writer(rate=rate, retry=1 / rate, timeout=LIMIT, nodes=[node.name], home=node.name)
+                   for node in sandbox.nodes}
         for writer in writers.values():
             ending.callback(writer.start(0).stop)
         cluster = Cluster(sandbox, writers)

@@ -5,8 +5,7 @@
 #include "server/store/raft/storecommands.h"
 #include "server/store/raft/storeimage.h"
 #include "server/store/tables/instancetable.h"
-
-#include <thread>
+#include "tests/support/virtualtime.h"
 
 namespace baton::test {
 
@@ -65,7 +64,7 @@ MemoryGroup::Leader::Leader(MemoryGroup &group, TempStore &store, const Clock &c
 Outcome MemoryGroup::Leader::commit(const StoreCommand &command)
 {
     if (const Duration roundTrip = m_group.roundTrip; roundTrip != Duration::zero())
-        std::this_thread::sleep_for(roundTrip);
+        VirtualTime::pass(roundTrip);
     return propose(command);
 }
 
