@@ -80,8 +80,7 @@ private Q_SLOTS:
         const ResultSet empty = oneRow({{u"Event_type"_s, u"Gtid_list"_s}, {u"Info"_s, u"[]"_s}});
         ScriptedSession session;
         session.then({oneRow({{u"File"_s, u"b.2"_s}}), ResultSet({u"Log_name"_s}, {{u"b.1"_s}, {u"b.2"_s}})})
-            .then({oneRow({{u"start"_s, u""_s}})})
-            .then({empty})
+            .then({oneRow({{u"start"_s, u""_s}}), empty})
             .then({first.isEmpty() ? empty : oneRow({{u"Event_type"_s, u"Gtid"_s}, {u"Info"_s, first}})});
         QTEST(readLogCoverage(session, server).start.value(), "start");
         QVERIFY(session.allGiven());
