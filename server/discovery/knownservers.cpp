@@ -140,6 +140,8 @@ Urgency KnownServers::urgencyOf(const InstanceKey &key) const
     urgency.failing = failing(server) != kNever;
     urgency.crowd = m_crowd;
     urgency.roundTrip = server->observation.roundTrip;
+    if (urgency.roundTrip == Duration::zero()) // after a start, only the stored latency tells the distance
+        urgency.roundTrip = std::min<Duration>(server->observation.latency, 500ms);
     urgency.demoted = isLostInRecovery(server->marks);
     if (urgency.hasReplicas && urgency.failing)
         urgency.troubleSince = failing(server);

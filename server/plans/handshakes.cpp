@@ -15,7 +15,8 @@ Duration PlanRunner::timeForHandshake(const Step &step)
 {
     using enum StepKind;
     constexpr std::array kKinds{PointTo, Match, Fetch, Attach, StartReplication, ReattachMasterHost, ChangeSemiSync};
-    if (std::ranges::find(kKinds, step.kind) == kKinds.end())
+    const bool mayReconnect = step.kind == StopReceiver && step.text == kWholeTransactions;
+    if (!mayReconnect && std::ranges::find(kKinds, step.kind) == kKinds.end())
         return {};
     const Duration toSource = step.other.isValid() ? m_jobs.roundTripTo(step.other) : Duration();
     return kHandshakeRoundTrips * std::max(m_jobs.roundTripTo(step.target), toSource);

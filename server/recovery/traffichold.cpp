@@ -13,6 +13,8 @@ namespace {
 
 /// A session that has not ended by then is taken for a pooled connection.
 constexpr Duration kShortSession = 1s;
+/// What a client that connects for one transaction needs in addition.
+constexpr int kSessionRoundTrips = 6;
 constexpr Duration kRollbackTime = 1s;
 
 QString namesOf(const QList<ProxySession> &sessions)
@@ -75,15 +77,19 @@ std::optional<StepOutcome> TrafficHold::refusal(const Step &step)
 StepOutcome TrafficHold::drain(const Step &step)
 {
     constexpr Duration kPause = 3ms;
+    constexpr Duration kLongLivedAge = 2s; // at least
     const Clock &clock = m_jobs.clock();
+    const Duration forDistance = kSessionRoundTrips * m_jobs.roundTripTo(m_master);
+    const Duration budget = step.budget + forDistance;
     const Mono began = clock.now();
     Mono nextKill = began + kTransactionListPause; // the step before has just read that list
     for (QList<ProxySession> open = openSessions(false); !open.isEmpty(); open = openSessions(false)) {
         const Mono now = clock.now();
-        if (now - began >= step.budget)
+        if (now - began >= budget)
             break;
         open.removeIf([&](const ProxySession &one) {
-            return !one.needsEnding || (!one.isLongLived && now - began < kShortSession);
+            const Duration age = now - began + (one.isLongLived ? kLongLivedAge : Duration::zero());
+            return !one.needsEnding || age < kShortSession + forDistance;
         });
         if (!open.isEmpty() && now >= nextKill) {
             kill(open, SessionsToKill::BetweenTransactions);
@@ -94,10 +100,10 @@ StepOutcome TrafficHold::drain(const Step &step)
     const QString done = m_killed.isEmpty()
         ? u"traffic is held"_s
         : u"traffic is held; pooled connections ended between transactions: %1"_s.arg(m_killed.size());
-    const QList<ProxySession> left = clock.now() - began >= step.budget ? openSessions(true) : QList<ProxySession>();
+    const QList<ProxySession> left = clock.now() - began >= budget ? openSessions(true) : QList<ProxySession>();
     if (left.isEmpty())
         return refusal(step).value_or(StepOutcome{Done{}, done});
-    const QString stillOpen = u"still open after %1: %2"_s.arg(toHumanText(step.budget), namesOf(left));
+    const QString stillOpen = u"still open after %1: %2"_s.arg(toHumanText(budget), namesOf(left));
     if (step.text != kKillsSessions) {
         const QString text = stillOpen + u". End these sessions, or set HoldTrafficTimeoutAction to kill"_s;
         return {Error{ErrorCode::Conflict, text}, text};

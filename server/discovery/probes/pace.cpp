@@ -3,6 +3,7 @@
 #include "server/discovery/probes/pace.h"
 
 #include "model/topology/policy.h"
+#include "model/topology/roundtrips.h"
 
 namespace baton {
 
@@ -94,8 +95,7 @@ void PublishingPace::published(Mono began, Mono ended)
 
 Duration deadlineFor(const Urgency &urgency, const PaceOptions &options)
 {
-    constexpr int kRoundTrips = 4; // of a new connection, or of a packet that is lost twice
-    return (urgency.hasReplicas ? options.masterDeadline : options.leafDeadline) + kRoundTrips * urgency.roundTrip;
+    return (urgency.hasReplicas ? options.masterDeadline : options.leafDeadline) + kLoginRoundTrips * urgency.roundTrip;
 }
 
 Extent extentFor(const Urgency &urgency, const Server &known, Duration sinceWhole)

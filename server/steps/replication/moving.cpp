@@ -112,7 +112,7 @@ StepOutcome receiveToTheEnd(ServerJob &job, const StepOutcome &stopped, const Cl
                        "performance_schema.replication_connection_status WHERE channel_name = %1")
             .arg(sqlQuoted(job.instance.replication.channel));
     const ReplicationWords words = wordsFor(job.instance);
-    const Deadline patience{clock.now() + 1s};
+    const Deadline patience{clock.now() + 1s + job.roundTrips(kHandshakeRoundTrips)};
     const auto ask = [&] {
         const Answer answer = job.link.ask(question);
         return answer.error || answer.sets.isEmpty() ? ResultSet() : answer.sets.first();

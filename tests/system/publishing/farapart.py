@@ -51,6 +51,7 @@ class FarApart(Published):
         self.baton.restart(**keys_in(text) | {"HAProxyRuntimeSockets": proxy.settings()["HAProxyRuntimeSockets"]})
         self.await_published(self.sb.master)
         self.await_protection()
+        self.assertNotIn("Detected", self.baton.log_text())
         return self.enterContext(Clients(proxy))
 
     def fail_over(self, old: str, fault: str, clients: Clients) -> None:

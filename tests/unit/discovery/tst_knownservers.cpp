@@ -60,6 +60,18 @@ private Q_SLOTS:
         QCOMPARE(cluster.servers.urgencyOf(kFirst).crowd, 3);
     }
 
+    void theStoredLatencyStandsForTheRoundTripUntilAProbeMeasuresIt()
+    {
+        KnownCluster cluster;
+        Server master = ServerBuilder(kMaster.host, 1).server();
+        master.observation.latency = 200ms;
+        cluster.servers.record(master);
+        QCOMPARE(cluster.servers.urgencyOf(kMaster).roundTrip, Duration(200ms));
+        master.observation.roundTrip = 80ms;
+        cluster.servers.record(master);
+        QCOMPARE(cluster.servers.urgencyOf(kMaster).roundTrip, Duration(80ms));
+    }
+
     /// A crowd in trouble is asked less often each.
     void onlyWhoFailsNowIsInTrouble()
     {

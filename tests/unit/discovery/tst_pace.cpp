@@ -142,7 +142,7 @@ private Q_SLOTS:
         QVERIFY(deadlineFor({true, kNever, false, false}, options) == options.masterDeadline);
         QVERIFY(deadlineFor({false, kNever, false, false}, options) == options.leafDeadline);
         QVERIFY(options.masterDeadline < options.leafDeadline);
-        QCOMPARE(deadlineFor({.hasReplicas = true, .roundTrip = 200ms}, options), options.masterDeadline + 800ms);
+        QCOMPARE(deadlineFor({.hasReplicas = true, .roundTrip = 200ms}, options), options.masterDeadline + 1600ms);
     }
 
     void neighbours_data()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/switchover/heldtraffic.h"
 #include "server/recovery/traffichold.h"
+#include "tests/support/distantsession.h"
 #include "tests/support/handclock.h"
 #include "tests/support/memoryfleet.h"
 #include "tests/support/testmain.h"
@@ -21,8 +22,10 @@ class TstTrafficHold : public QObject
         const InstanceKey master{u"a"_s, 3306};
         MemoryFleet servers;
         WorkerPool pool{2};
-        ServerJobs jobs{
-            clock, pool, {}, [this](const InstanceKey &key, const LinkOptions &) { return servers.connect(key); }};
+        Duration roundTrip{};
+        ServerJobs jobs{clock, pool, {}, [this](const InstanceKey &key, const LinkOptions &) {
+                            return std::make_unique<DistantSession>(servers.connect(key), roundTrip);
+                        }};
         std::atomic<bool> isHeld = false;
         mutable int openSessions = 0;
         bool listsSessions = true;
@@ -80,6 +83,15 @@ private Q_SLOTS:
             QCOMPARE(outcome.status.ok(), !action.isEmpty());
             QVERIFY2(outcome.text.contains(u"still open after 3 s: app"), qPrintable(outcome.text));
         }
+    }
+
+    void theClientsOfADistantMasterGetMoreTime()
+    {
+        Proxy proxy;
+        proxy.roundTrip = 500ms;
+        proxy.openSessions = 4;
+        const StepOutcome outcome = proxy.hold();
+        QVERIFY2(outcome.status.ok(), qPrintable(outcome.text));
     }
 
     void itsEndReleasesTheTraffic()

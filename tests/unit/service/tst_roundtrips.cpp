@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/distantsession.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/drainsite.h"
 
@@ -11,35 +12,12 @@ namespace {
 
 constexpr Duration kRoundTrip = 80ms;
 
-/// Each request takes one round trip. Connecting and probing take no time here.
-class DistantSession final : public Session
-{
-public:
-    explicit DistantSession(std::unique_ptr<Session> session) : m_session(std::move(session)) {}
-    Answer ask(const QString &statements) override
-    {
-        VirtualTime::pass(kRoundTrip);
-        return m_session->ask(statements);
-    }
-    Status execute(const QString &statement) override
-    {
-        VirtualTime::pass(kRoundTrip);
-        return m_session->execute(statement);
-    }
-    std::optional<std::chrono::steady_clock::time_point> opened() const override { return m_session->opened(); }
-    Duration roundTrip() const override { return kRoundTrip; }
-    bool isReachable(Duration patience) override { return m_session->isReachable(patience); }
-
-private:
-    const std::unique_ptr<Session> m_session;
-};
-
 void moveBatonAway(DrainSite &site)
 {
     site.world.equip = [near = site.world.equip](Environment &environment, const KilledFlag &killed) {
         near(environment, killed);
         environment.connect = [direct = environment.connect](const InstanceKey &key, const LinkOptions &options) {
-            return std::make_unique<DistantSession>(direct(key, options));
+            return std::make_unique<DistantSession>(direct(key, options), kRoundTrip);
         };
     };
 }
