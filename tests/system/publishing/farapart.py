@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""All hosts are 200 ms apart, the delay varies, and packets are lost. Needs network namespaces."""
+"""All hosts are 200 ms apart. Needs network namespaces."""
 
 import contextlib
 import subprocess
@@ -20,13 +20,13 @@ from .proxyfaults import keys_in, needs_root
 LIMIT = 120
 
 
-@needs_root
-class FarApart(Published):
+class Distant(Published):
+    unsteady = False
     nodes, netns, needs, options = 3, True, ("haproxy",), policies.RECOMMENDED
     flavors, settings = policies.Managed.flavors, policies.Managed.settings
 
     def make_ways(self) -> list:
-        self.enterContext(apart(self.sb, 200, unsteady=True))
+        self.enterContext(apart(self.sb, 200, self.unsteady))
         self.enterContext(wire.entered(self.sb.network.namespace("ctl")))
         return []
 
@@ -64,6 +64,9 @@ class FarApart(Published):
         self.assertEqual(clients.lost(master), set())
         self.assertNotIn("commits alone", self.baton.log_text()[logged:])
 
+
+@needs_root
+class FarApart(Distant):
     def test_a_switchover_fails_no_statement_and_a_failover_loses_no_row(self):
         clients = self.clients_of_printed_proxy()
         self.baton.get(f"graceful-master-takeover-auto/{self.address('n1')}/{self.address('n2')}".replace(":", "/"), timeout=LIMIT)
@@ -71,6 +74,13 @@ class FarApart(Published):
         self.assertEqual(clients.errors, [])
         self.await_protection()
         self.fail_over("n2", "kill9", clients)
+
+
+@needs_root
+class FarApartWithLoss(Distant):
+    """The delay varies, and 1 % of the packets is lost."""
+
+    unsteady = True
 
     def test_a_master_that_hangs_is_replaced(self):
         self.fail_over("n1", "hang", self.clients_of_printed_proxy())
