@@ -25,7 +25,8 @@ jobs:
       # The runner's user owns the checkout. raft-upgrade and install read its history.
       - run: git config --global --add safe.directory '*'
       - uses: mamba-org/setup-micromamba@v2
-      - run: ./dev test --full
+      # Without the table, no suite is skipped because it has passed before.
+      - run: rm tests/passed.tsv && ./dev test --full
   # MariaDB's image is Ubuntu, where Baton cannot be built.
   archive:
     runs-on: ubuntu-24.04

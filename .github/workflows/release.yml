@@ -73,5 +73,6 @@ jobs:
         with:
           path: downloads
           merge-multiple: true
+      - run: cp tests/passed.tsv downloads/baton-tests-passed.tsv
       - run: cd downloads && sha256sum baton* >SHA256SUMS
       - run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file resources/docs/release-notes.md downloads/*

@@ -20,11 +20,12 @@ readonly previous_commits=(13cf6ad55e2b31f4f5abb12dd44dec065d531b28 65679c3eb52c
 readonly kept_releases=${XDG_CACHE_HOME:-$HOME/.cache}/baton/releases
 
 cmd_test() {
-  local wanted=() chosen=$lanes_default require=no lane
+  local wanted=() chosen=$lanes_default require=no is_full=no lane
+  local -A hashes=() # of the sources, for the suites whose pass is recorded
   while (($#)); do
     case $1 in
       --quick) chosen=$lanes_quick; shift ;;
-      --full) chosen=$lanes_full; shift ;;
+      --full) chosen=$lanes_full is_full=yes; shift ;;
       --lane) [ $# -ge 2 ] || die "--lane needs a name: $lanes_all"; wanted+=("$2"); shift 2 ;;
       --lane=*) wanted+=("${1#*=}"); shift ;;
       --sanitize) [ $# -ge 2 ] || die "--sanitize needs address or thread"; wanted+=("$(lanes_of_sanitizer "$2")"); shift 2 ;;
@@ -32,13 +33,19 @@ cmd_test() {
       --require) [ "${2:-}" = all ] || die "--require knows only 'all'"; require=all; shift 2 ;;
       --require=all) require=all; shift ;;
       Tst*) run_class "$1"; return ;;
-      --list) tr ' ' '\n' <<<"$lanes_all"; return ;;
+      --list) list_lanes; return ;;
       *) die "test does not know '$1'; see ./dev help" ;;
     esac
   done
-  [ ${#wanted[@]} -eq 0 ] || chosen=${wanted[*]}
+  if [ ${#wanted[@]} -gt 0 ]; then
+    chosen=${wanted[*]}
+  elif [ $is_full = yes ]; then
+    chosen=$(suites_to_do "$chosen")
+    [ -n "$chosen" ] || { echo "All suites have passed on these sources; see $passed_table."; return; }
+  fi
   for lane in $chosen; do
     case " $lanes_all " in *" $lane "*) ;; *) die "there is no lane '$lane': $lanes_all" ;; esac
+    [[ $is_full = no || " $lanes_full " != *" $lane "* ]] || hashes[$lane]=$(sources_hash "$lane")
   done
   if needs_dev_build "$chosen"; then
     prepare_lanes "$chosen"
@@ -48,6 +55,14 @@ cmd_test() {
   mkdir -p build/lanes
   keep_files_in_memory
   run_lanes "$chosen" $require
+}
+
+list_lanes() {
+  local lane
+  list_suites "$lanes_full"
+  for lane in $lanes_all; do
+    [[ " $lanes_full " == *" $lane "* ]] || printf '%-18s %s\n' "$lane" 'not in the full run'
+  done
 }
 
 # run_class TstName: the unit or contract tests of that name, in every room that has such a class.
@@ -189,6 +204,10 @@ run_lanes() {
       state=failed
       mapfile -t -O ${#names[@]} names < <(names_of_failed "$lane")
     fi
+    case ${hashes[$lane]:+$state} in
+      passed) record_pass "$lane" "${hashes[$lane]}" "$seconds" ;;
+      failed) forget_pass "$lane" ;;
+    esac
     say "lane $lane: $state ($passed passed, ${#late[@]} late, $failed failed, $skipped skipped)${why:+: $why}"
     [ -z "${GITHUB_ACTIONS:-}" ] || [ "$skipped" -eq 0 ] || echo "::warning title=Skipped in $lane::${why:-$skipped tests}"
     rows+=("$(printf '%-17s %-8s %7d %5d %7d %8d %7ss  %s' "$lane" $state "$passed" ${#late[@]} "$failed" "$skipped" "$seconds" "$why")")

@@ -7,6 +7,7 @@ import io
 import itertools
 import os
 import pathlib
+import subprocess
 import tempfile
 import types
 import unittest
@@ -16,6 +17,8 @@ from harness import counts
 from sandbox import TooLate
 from system import __main__ as runner
 from system import core, keptlogs, stage
+
+from .sources import ROOT
 
 
 class Runner(unittest.TestCase):
@@ -53,3 +56,48 @@ class Runner(unittest.TestCase):
     def test_a_renamed_core_scenario_is_not_dropped(self):
         with self.assertRaisesRegex(LookupError, "killing.Gone"):
             core.chosen([self], ("killing.Gone",))
+
+
+class PassedSuites(unittest.TestCase):
+    def setUp(self):
+        self.tree = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.tree / "tests").mkdir()
+        self.write("main.cpp", "one")
+        self.write("README.md", "one")
+        self.shell('git init --quiet; git add main.cpp; for suite in unit manual; do record_pass $suite "$(sources_hash $suite)" 7; done')
+
+    def write(self, name, text):
+        (self.tree / name).write_text(text, encoding="utf-8")
+
+    def shell(self, script):
+        command = ["bash", "-euo", "pipefail", "-c", f'say() {{ :; }}; . "$0"; {script}', ROOT / "resources/dev/passed.sh"]
+        return subprocess.check_output(command, cwd=self.tree, text=True)
+
+    def to_do(self):
+        return self.shell("suites_to_do 'unit manual web'").split()
+
+    def test_a_commit_changes_nothing(self):
+        self.shell("git add .")
+        self.assertEqual(self.to_do(), ["web"])
+
+    def test_the_manual_counts_only_for_its_own_suite(self):
+        self.write("README.md", "two")
+        self.assertEqual(self.shell("list_suites 'unit manual web'").splitlines(),
+                         ["unit               up to date, 7 s", "manual             out of date, 7 s",
+                          "web                has not passed yet"])
+
+    def test_a_changed_new_renamed_or_deleted_source_counts_for_all(self):
+        for change, undo in (("echo two >main.cpp", "git checkout --quiet main.cpp"), ("touch new.cpp", "rm new.cpp"),
+                             ("mv main.cpp other.cpp", "mv other.cpp main.cpp"), ("rm main.cpp", "git checkout --quiet main.cpp")):
+            self.shell(change)
+            self.assertEqual(self.to_do(), ["unit", "manual", "web"], change)
+            self.shell(undo)
+            self.assertEqual(self.to_do(), ["web"], undo)
+
+    def test_a_failure_voids_an_earlier_pass(self):
+        self.shell("forget_pass unit")
+        self.assertEqual(self.to_do(), ["unit", "web"])
+
+    def test_a_pass_is_not_recorded_for_sources_that_have_changed_meanwhile(self):
+        self.shell("hash=$(sources_hash web); echo two >main.cpp; record_pass web $hash 7; git checkout --quiet main.cpp")
+        self.assertEqual(self.to_do(), ["web"])
