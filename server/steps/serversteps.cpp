@@ -82,7 +82,8 @@ QJsonObject priorOf(const Instance &instance, Extent read)
 /// semi-sync that may wait for replicas that are not there. So acknowledgements are switched off then.
 StepOutcome released(ServerJob &job, const std::function<StepOutcome()> &work)
 {
-    const bool waits = job.instance.semiSync.lacksReplicas() && !job.instance.sqlThreadUpToDate();
+    const bool waits = job.instance.semiSync.lacksReplicas()
+        && job.instance.replication.sqlThread != ThreadState::Stopped && !job.instance.sqlThreadUpToDate();
     return waits ? withoutAcknowledgements(job, work) : work();
 }
 

@@ -72,6 +72,10 @@ class Cluster:
     def promote(self, server: Node) -> None:
         server.sql(f"STOP {self.kind.replica_word}; {self.kind.semi_sync_switch(True)}; SET GLOBAL read_only = 0")
 
+    @staticmethod
+    def unacknowledged_commits(server: Node) -> int:
+        return int(server.sql("SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_%_no_tx'")[0]["Value"])
+
     def await_acknowledgers(self, master: Node, count: int) -> None:
         question = self.kind.semi_sync_clients()
         process.wait_until(lambda: int(master.sql(question)[0]["Value"]) == count, LIMIT, "too few replicas acknowledge")
@@ -137,9 +141,10 @@ def by_baton(cluster: Cluster, batons: list[Baton], options: argparse.Namespace)
     baton.get("ack-all-recoveries?comment=bench")
     baton.api(f"register-candidate/{n1.host}/{n1.port}/prefer")
     ready, logged = await_rest(baton, n2), len(baton.log_text())
+    unacknowledged = cluster.unacknowledged_commits(n1)
     outage = cluster.outage(cluster.sandbox.fault("n2", "hang" if options.hang else "kill9"), "n1")
     baton.wait_recovered(n2.address, LIMIT)
-    went_alone = "commits alone" in baton.log_text()[logged:]
+    went_alone = "commits alone" in baton.log_text()[logged:] or cluster.unacknowledged_commits(n1) > unacknowledged
     estimate = None if options.hang else ready["expectedOutageMs"] / 1000
     yield HUNG if options.hang else KILLED, dataclasses.replace(outage, estimate=estimate, went_alone=went_alone)
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/replication/draining.h"
 
+#include "model/durability/serverrecord.h"
 #include "model/gtid/transactions.h"
 #include "server/mysql/dialect.h"
 #include "server/steps/replication/unfinishedtransaction.h"
@@ -295,8 +296,10 @@ StepOutcome withoutAcknowledgements(ServerJob &job, const std::function<StepOutc
     const auto set = [&](bool on) {
         return job.link.execute(ReplicationWords::setSemiSyncMaster(before.sourceWords, on));
     };
-    if (!before.masterEnabled
-        || !set(false).ok()) // if that is refused, commits wait no longer than the server's timeout
+    // Under a policy, clients of a writable server would be told of commits that no replica has.
+    const bool protectsClients = !job.instance.readOnly && hasPolicySettings(before);
+    // If the statement is refused, commits wait no longer than the server's timeout.
+    if (!before.masterEnabled || protectsClients || !set(false).ok())
         return work();
     const StepOutcome outcome = work();
     const Status on = set(true);

@@ -348,6 +348,21 @@ class Strict(Managed):
             self.replaced(writer, "n1")
 
 
+class StrictPair(Managed):
+    nodes, settings = 2, Strict.settings
+    ends_otherwise = "commits wait, because the new master has no replica"
+
+    def test_a_failover_never_switches_semi_sync_off_on_the_new_master(self):
+        new = self.sb.node("n2")
+        with self.sb.writer(rate=100) as writer:
+            writer.await_ack(now(), 20)
+            new.sql("SET GLOBAL log_output = 'TABLE', GLOBAL general_log = 1")
+            self.sb.fault("n1", "kill9")
+            self.baton.wait_recovered("n1")
+            self.assertEqual([ack for ack in writer.acks() if ack.node == new.address], [])
+        self.assertEqual(new.value("SELECT COUNT(*) FROM mysql.general_log WHERE argument RLIKE '^ *SET GLOBAL .*_enabled = OFF'"), 0)
+
+
 class StrictClone(Managed):
     nodes, flavors = 2, ("mysql84", "mysql97")
     settings = Managed.settings | {"Durability": "strict", "RejoinOldMaster": False}

@@ -101,6 +101,19 @@ private Q_SLOTS:
         QVERIFY(stage.waits(u"a"_s));
     }
 
+    void noStepSwitchesSemiSyncOffOnAPromotedServer()
+    {
+        for (const auto applier : {MemoryServer::Thread::Stopped, MemoryServer::Thread::Running}) {
+            ServerStage stage(Flavor::MySQL);
+            stage.options.guard = [](const Instance &) -> Result<bool> { return true; };
+            QVERIFY(stage.run(StepKind::SetWriteable, u"b"_s).status.ok());
+            stage.fleet.with(u"b"_s, [applier](MemoryServer &b) { b.link.applier = applier, b.link.delay = 3600; });
+            stage.fleet.write(u"a"_s, 2);
+            QVERIFY(stage.run(StepKind::ResetReplication, u"b"_s).status.ok());
+            QCOMPARE(stage.heard(u"b"_s).filter(u"_enabled = OFF"_s), QStringList());
+        }
+    }
+
     void aDumpThreadIsFoundByItsAddressOrByExclusion()
     {
         const auto replicaAt = [](const QString &host, const QString &address) {
