@@ -110,6 +110,11 @@ MasterChange masterChangeFrom(const QJsonObject &json)
             json[u"needsProof"].toBool(), GtidUse(json[u"form"].toInt())};
 }
 
+bool waitsForOldMaster(const Plan &plan)
+{
+    return masterChangeFrom(plan.masterChange).to.replicas.keys() == QList<InstanceKey>{plan.oldMaster};
+}
+
 DurabilityRecord recordForSuccessor(const DurabilityRecord &former, const Server &successor,
                                     const QList<ServerPtr> &replicas)
 {

@@ -21,6 +21,9 @@ struct MasterChange {
 QJsonObject toJson(const MasterChange &change);
 MasterChange masterChangeFrom(const QJsonObject &json);
 
+/// Whether only the old master is to acknowledge for the new one, whose first commits therefore wait until it is attached.
+bool waitsForOldMaster(const Plan &plan);
+
 /// The record of a new master, for which `replicas` can acknowledge. Without any, it is alone under `lossless`.
 DurabilityRecord recordForSuccessor(const DurabilityRecord &former, const Server &successor,
                                     const QList<ServerPtr> &replicas);

@@ -336,7 +336,7 @@ private:
         const Duration stalled = unacknowledgedFor(m_view.master);
         if (stalled == Duration::zero())
             return {};
-        const Duration limit = patienceForReplicas(m_replicas, m_view.policy);
+        const Duration limit = patienceForReplicas(m_view.master, m_replicas, m_view.policy);
         const auto any = [this](auto holds) {
             return std::ranges::any_of(m_replicas, [&](const ServerPtr &one) { return holds(*one); });
         };
@@ -546,9 +546,10 @@ DurabilityStep nextDurabilityStep(const DurabilityView &view)
     return record->phase == Phase::Ending ? DurabilityStep{Action::Restore} : Upkeep(view, *record).next();
 }
 
-Duration patienceForReplicas(const QList<ServerPtr> &replicas, const Policy &policy)
+Duration patienceForReplicas(const Server &master, const QList<ServerPtr> &replicas, const Policy &policy)
 {
-    return policy.durability.aloneAfter + kHandshakeRoundTrips * longestRoundTrip(replicas);
+    return policy.durability.aloneAfter
+        + kHandshakeRoundTrips * std::max(master.observation.roundTrip, longestRoundTrip(replicas));
 }
 
 Duration unacknowledgedFor(const Server &master)

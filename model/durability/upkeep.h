@@ -65,8 +65,8 @@ DurabilityStep nextDurabilityStep(const DurabilityView &view);
 
 /// For how long probes have shown that no commit of this master is acknowledged, or could be.
 Duration unacknowledgedFor(const Server &master);
-/// How long that may last before its replicas count as failed. One that is still connecting needs more time the farther away it is.
-Duration patienceForReplicas(const QList<ServerPtr> &replicas, const Policy &policy);
+/// How long that may last before its replicas count as failed. One that is still connecting needs more time the farther away it or the master is.
+Duration patienceForReplicas(const Server &master, const QList<ServerPtr> &replicas, const Policy &policy);
 
 /// The record after this node has seen one of its replicas lose a relay log; nothing if that changes nothing. For a master that is down.
 std::optional<DurabilityRecord> withDiscardedRelayLogs(const Cluster &cluster, const DurabilityRecord &record);

@@ -26,9 +26,10 @@ constexpr Duration kHangNoticed = 5s;
 /// each probe.
 Duration timeOfFailover(const Cluster &cluster, const Server &master)
 {
-    constexpr int kRoundTrips = 15;
-    const int count = kRoundTrips + (master.instance.semiSync.masterEnabled ? kHandshakeRoundTrips : 0);
-    const Duration time = count * longestRoundTrip(cluster.replicasOf(master.key()));
+    constexpr int kRoundTrips = 17;
+    const QList<ServerPtr> replicas = cluster.replicasOf(master.key());
+    const bool hasHandshake = master.instance.semiSync.masterEnabled && replicas.size() > 1;
+    const Duration time = (kRoundTrips + (hasHandshake ? kHandshakeRoundTrips : 0)) * longestRoundTrip(replicas);
     return std::max(kNoticed, time / kNoticed * kNoticed);
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/plans/planrunner.h"
 
+#include "model/durability/masterchange.h"
 #include "model/planning/changes/changetext.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/singlemaster.h"
@@ -66,7 +67,7 @@ int stageOf(const Plan &plan, const StepRecord &record)
 }
 
 /// From the step that held or stopped writes to the end of the one that allows them again.
-static std::optional<Duration> outageOf(const QList<StepRecord> &steps)
+static std::optional<Duration> outageOf(const Plan &plan, const QList<StepRecord> &steps)
 {
     std::optional<Wall> stopped;
     std::optional<Duration> outage;
@@ -75,7 +76,8 @@ static std::optional<Duration> outageOf(const QList<StepRecord> &steps)
         if (!stopped
             && (kind == StepKind::HoldTraffic || kind == StepKind::SetReadOnly || kind == StepKind::EndWriting))
             stopped = record.started;
-        if (stopped && (kind == StepKind::SetWriteable || (kind == StepKind::ReleaseTraffic && outage)))
+        const bool endsWait = kind == StepKind::ReleaseTraffic || (kind == StepKind::Attach && waitsForOldMaster(plan));
+        if (stopped && (kind == StepKind::SetWriteable || (endsWait && outage)))
             outage = record.ended - *stopped;
     }
     return outage;
@@ -101,7 +103,7 @@ Execution PlanRunner::concluded(bool successful)
         recordLeftovers(successful);
     m_result.handedOver = m_handedOver;
     m_result.successful = successful && !m_handedOver;
-    m_result.outage = outageOf(m_done);
+    m_result.outage = outageOf(m_result.plan, m_done);
     while (const std::optional<Decision> decision = m_unstored.tryTake()) {
         if (!m_result.undone)
             m_result.unstored << *decision;

@@ -329,15 +329,16 @@ void writeAftermath(PlanWriter &stages, const Handover &h, const QList<ServerPtr
     }
 }
 
-/// The time without writes: some round trips to both servers, and the move of the replicas in `needed`.
-Duration expectedOutage(const Handover &h)
+/// The time without writes: some round trips to both servers, and the connection of a replica that the first commit waits for.
+Duration expectedOutage(const Handover &h, const Plan &plan)
 {
     constexpr Duration kWork = 10ms;
     constexpr Duration kMove = 50ms;
     constexpr int kRoundTrips = 12;
     const Duration roundTrip = longestRoundTrip({h.master, h.successor});
+    const bool connectsReplica = !h.needed.isEmpty() || waitsForOldMaster(plan);
     return kWork + kRoundTrips * roundTrip
-        + (h.needed.isEmpty() ? Duration::zero() : kMove + kHandshakeRoundTrips * roundTrip);
+        + (connectsReplica ? kMove + (kLoginRoundTrips + kHandshakeRoundTrips) * roundTrip : Duration::zero());
 }
 
 /// Notes the fate of each replica, once all moves are written.
@@ -473,7 +474,6 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     plan.oldMaster = master->key();
     plan.successor = successor->key();
     plan.successorAlias = successor->instance.alias;
-    plan.outage = expectedOutage(h);
     plan.unknownLoss = QString(); // the candidate catches up with a read-only master
     plan.peers = peersBelow(clusterAround(fleet, master->key()), master->key());
     BATON_CHECK(checkHasAllData(plan, h, fleet, ranked));
@@ -487,6 +487,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     attachMaster(writer, h);
     writeAftermath(writer.stages(), h, siblings);
 
+    plan.outage = expectedOutage(h, plan);
     accountForCandidates(plan, ranked);
     describeSwitch(plan, h);
     return Done{};

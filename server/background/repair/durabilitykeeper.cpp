@@ -389,7 +389,7 @@ Result<std::optional<Cluster>> DurabilityKeeper::look(Round &round, QSet<quint32
 void DurabilityKeeper::watchTransfer(Round &round, const Cluster &cluster, const Server &master)
 {
     constexpr Duration kBudget = 1s;
-    const Duration limit = patienceForReplicas(cluster.replicasOf(round.master), round.policy);
+    const Duration limit = patienceForReplicas(master, cluster.replicasOf(round.master), round.policy);
     if (master.instance.commits.waiting == 0 || unacknowledgedFor(master) < limit - 500ms)
         return;
     // The end of the event is still in the network when the master has sent it.
@@ -417,7 +417,7 @@ Result<DurabilityAction> DurabilityKeeper::runRound(Round &round)
     if (round.waitsForPlan(isMasterBusy, m_parts.clock.now())
         || (isMasterBusy
             && unacknowledgedFor(*known)
-                < patienceForReplicas(m_parts.watch.fleet()->replicasOf(round.master), round.policy))) {
+                < patienceForReplicas(*known, m_parts.watch.fleet()->replicasOf(round.master), round.policy))) {
         m_parts.watch.awaitSeen({round.master}, m_parts.clock.now());
         return DurabilityAction::Look;
     }

@@ -136,6 +136,14 @@ Result<bool> awaitConnected(ServerJob &job, const Clock &clock, Deadline deadlin
     }
 }
 
+/// After awaitConnected(). MySQL's IO thread also runs while the network to its master is cut.
+StepOutcome outcomeOfConnecting(const Replication &link, const InstanceKey &master)
+{
+    const QString text = link.read.file.isEmpty() ? QStringLiteral("has logged in to %1, and has received nothing yet")
+                                                  : QStringLiteral("replicates from %1");
+    return {Done{}, text.arg(master.toString())};
+}
+
 } // namespace
 
 Status checkLogsIn(ServerJob &job, const Clock &clock)
@@ -238,7 +246,10 @@ StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Dea
     if (connected.ok() && !*connected)
         return {.text = QStringLiteral("has logged in to %1").arg(name), .isInHandshake = true};
     if (connected.ok())
-        return {Done{}, QStringLiteral("replicates from %1").arg(name)};
+        return outcomeOfConnecting(link, to.master);
+    // It has left the old master, and the promotion needs no more of it.
+    if (to.endsAtLogin && connected.error().code == ErrorCode::Unreachable)
+        return {.text = QStringLiteral("points to %1").arg(name), .isInHandshake = true};
     if (!lacksKeyOfMaster(link))
         return failed(connected.error());
     const ReplicationWords change = changeWordsFor(job);
@@ -255,13 +266,13 @@ StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Dea
 StepOutcome awaitHandshake(ServerJobs &jobs, const Step &step)
 {
     const auto await = [step, &clock = jobs.clock(),
-                        deadline = Deadline{jobs.clock().now() + step.budget}](ServerJob &job) {
+                        deadline = Deadline{jobs.clock().now() + step.budget}](ServerJob &job) -> Result<StepOutcome> {
         job.channel = step.channel;
-        return awaitConnected(job, clock, deadline);
+        BATON_CHECK(awaitConnected(job, clock, deadline));
+        return outcomeOfConnecting(job.instance.replication, step.other);
     };
-    const Result<bool> connected = jobs.with<bool>(step.target, step.budget + 100ms, await);
-    return connected.ok() ? StepOutcome{Done{}, QStringLiteral("replicates from %1").arg(step.other.toString())}
-                          : failed(connected.error());
+    const Result<StepOutcome> outcome = jobs.with<StepOutcome>(step.target, step.budget + 100ms, await);
+    return outcome.ok() ? *outcome : failed(outcome.error());
 }
 
 StepOutcome fetch(ServerJob &job, const InstanceKey &donor, const QString &gtids, Deadline toConnect,

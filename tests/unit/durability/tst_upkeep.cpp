@@ -158,6 +158,10 @@ private Q_SLOTS:
                      c.stall(7s), c.server("a").observation.roundTrip = 200ms, c.instance("m").commits.waiting = 0;
                  }),
                  u"look");
+        QCOMPARE(after([](C &c) {
+                     c.stall(7s), c.server("m").observation.roundTrip = 200ms, c.instance("m").commits.waiting = 0;
+                 }),
+                 u"look");
         QCOMPARE(after([](C &c) { c.stall(10s), c.server("a").observation.roundTrip = 200ms; }), u"alone: alone a b");
     }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/distantsession.h"
+#include "tests/support/loglines.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/drainsite.h"
 
@@ -101,6 +102,30 @@ private Q_SLOTS:
                 u"e3"_s, [](const MemoryServer &e3) { QCOMPARE(e3.link.receiver, MemoryServer::Thread::Running); });
         };
         QCOMPARE(roundTripsOf(killMasterOfSlowReplica, {}, checkEnd), roundTripsOf(killMaster));
+    }
+
+    void theOutageOfTwoServersLastsUntilTheOldMasterAcknowledges()
+    {
+        DrainSite site(u"e1 e2"_s);
+        site.servers.with(u"e1"_s, [](MemoryServer &e1) { e1.handshake = 2s; });
+        const LogLines log(LogLevel::Info);
+        switchOver(site);
+        QCOMPARE(log.with(u"Nobody could write for 2"_s), 1);
+    }
+
+    void aReplicaThatDiesOnceItIsRepointedDoesNotStopTheFailover()
+    {
+        const auto killBoth = [](DrainSite &site) {
+            site.servers.with(u"e3"_s, [](MemoryServer &e3) { e3.handshake = 25 * kRoundTrip; });
+            killMaster(site);
+            QVERIFY(site.service->until([&] { return site.servers.state(u"e3"_s).link.source.host == u"e2"; }));
+            site.servers.kill(u"e3"_s);
+        };
+        roundTripsOf(killBoth, {}, [](DrainSite &site) {
+            const Recovery recovery = endedRecovery(site);
+            QVERIFY(recovery.successful);
+            QCOMPARE(recovery.lostReplicas, (QList<InstanceKey>{{u"e3"_s, 3306}}));
+        });
     }
 
     void aReplicaThatDiesInItsHandshakeIsLostAndRejoinsLater()
