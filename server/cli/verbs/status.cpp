@@ -90,7 +90,7 @@ QJsonObject clusterStatus(const Overview &all, const QJsonValue &info, const QJs
             {u"statement"_s, readiness[u"statement"]},
             {u"published"_s, nameOf(all.published.value(alias)[u"master"])},
             {u"routes"_s, all.published.value(alias)[u"routes"].toObject()},
-            {u"jobs"_s, QJsonArray::fromStringList(all.jobs.value(alias))},
+            {u"jobs"_s, QJsonArray::fromStringList(all.jobs.value(alias.isEmpty() ? name : alias))},
             {u"drains"_s, QJsonArray::fromStringList(all.drains.value(alias.isEmpty() ? name : alias))},
             {u"problems"_s, problems}};
 }
@@ -282,7 +282,9 @@ QStringList clusterLines(const QJsonObject &status)
     }
     lines << status[u"jobs"].toVariant().toStringList() << status[u"drains"].toVariant().toStringList();
     for (const QJsonValue problem : status[u"assessment"][u"problems"].toArray()) {
-        if (problem[u"code"] != u"job-paused"_s && problem[u"code"] != u"not-protected"_s) // these are shown above
+        const bool isShownAbove = problem[u"code"] == u"not-protected"_s
+            || (problem[u"code"] == u"job-paused"_s && !status[u"jobs"].toArray().isEmpty());
+        if (!isShownAbove)
             lines << u"Problem: "_s + withWholeCommands(problem[u"text"].toString());
     }
     return lines;
