@@ -229,7 +229,7 @@ private:
                 m_result.notes.append({u"drain-my-cnf", {key.toString()}});
             if (server && server->observation.past.startsWritable)
                 m_result.notes.append({u"drain-starts-writable", {key.toString()}});
-            else if (server && key == m_before->master()->key() && !canPersistSemiSync(*server))
+            else if (server && key == m_before->master()->key())
                 m_result.notes.append({u"drain-read-only", {key.toString()}});
         }
     }
