@@ -548,8 +548,9 @@ DurabilityStep nextDurabilityStep(const DurabilityView &view)
 
 Duration patienceForReplicas(const Server &master, const QList<ServerPtr> &replicas, const Policy &policy)
 {
-    return policy.durability.aloneAfter
-        + kHandshakeRoundTrips * std::max(master.observation.roundTrip, longestRoundTrip(replicas));
+    constexpr Duration kLocal = 10ms; // a few more milliseconds could cost a whole round of probes
+    const Duration roundTrip = std::max(master.observation.roundTrip, longestRoundTrip(replicas));
+    return policy.durability.aloneAfter + (roundTrip < kLocal ? Duration::zero() : kHandshakeRoundTrips * roundTrip);
 }
 
 Duration unacknowledgedFor(const Server &master)

@@ -36,14 +36,14 @@ def await_rest(baton: Baton, sandbox: Sandbox, writer: Writer, policy: str) -> N
 
 
 @contextlib.contextmanager
-def running(flavor: str, nodes: int, policy: str, binary: str) -> Iterator[tuple[Baton, Sandbox, Writer]]:
+def running(flavor: str, nodes: int, policy: str, binary: str, client_timeout: float = 10) -> Iterator[tuple[Baton, Sandbox, Writer]]:
     with Sandbox.up("bench-durability", flavor=flavor, nodes=nodes, semi_sync=True, options=DURABLE, baton=binary,
                     replace=True) as sandbox, \
             Baton(sandbox, binary, ACCOUNT | {"Durability": policy}) as baton:
         sandbox.master.sql("SET GLOBAL read_only = 0")  # otherwise it is known to start writable
         baton.discover("n1")
         baton.wait_discovered("n1", nodes)
-        with sandbox.writer(rate=200, timeout=10) as writer:
+        with sandbox.writer(rate=200, timeout=client_timeout) as writer:
             await_rest(baton, sandbox, writer, policy)
             yield baton, sandbox, writer
 
@@ -56,6 +56,12 @@ def change_masters(flavor: str, policy: str, binary: str) -> Iterator[tuple[str,
         baton.get("ack-all-recoveries?comment=bench")
         killed = sandbox.fault("n4", "kill9")
         yield "master killed", (writer.await_ack(killed, 30, other_than="n4").at - killed) * 1000
+
+
+def hang_master(flavor: str, binary: str) -> float:
+    with running(flavor, 4, "lossless", binary, client_timeout=1) as (_, sandbox, writer):
+        struck = sandbox.fault("n1", "hang")
+        return float(writer.await_ack(struck, 30, other_than="n1").at - struck) * 1000
 
 
 def lose_last_replica(flavor: str, fault: str, binary: str) -> float:
@@ -73,6 +79,7 @@ def measure(flavor: str, rounds: int, binary: str) -> Iterator[list[str]]:
     for event in ("master killed", "switchover"):
         without, managed = (statistics.median(times[event, policy]) for policy in POLICIES)
         yield [flavor, event, f"{without:.1f}", f"{managed:.1f}", "ratio " + _report.beside(managed / without, RATIO, "{:.2f}")]
+    yield [flavor, "master hangs", "-", f"{statistics.median(hang_master(flavor, binary) for _ in range(rounds)):.0f}", "-"]
     for fault, event in (("kill9", "last replica killed"), ("hang", "last replica hangs")):
         took = lose_last_replica(flavor, fault, binary)
         yield [flavor, event, "-", f"{took:.0f}", _report.beside(took, RESUME_MS, "{:.0f}")]

@@ -332,12 +332,12 @@ void writeAftermath(PlanWriter &stages, const Handover &h, const QList<ServerPtr
 /// The time without writes: some round trips to both servers, and the connection of a replica that the first commit waits for.
 Duration expectedOutage(const Handover &h, const Plan &plan)
 {
-    constexpr Duration kWork = 10ms;
+    const Duration work = plan.masterChange.isEmpty() ? 10ms : 35ms;
     constexpr Duration kMove = 50ms;
     constexpr int kRoundTrips = 12;
     const Duration roundTrip = longestRoundTrip({h.master, h.successor});
     const bool connectsReplica = !h.needed.isEmpty() || waitsForOldMaster(plan);
-    return kWork + kRoundTrips * roundTrip
+    return work + kRoundTrips * roundTrip
         + (connectsReplica ? kMove + (kLoginRoundTrips + kHandshakeRoundTrips) * roundTrip : Duration::zero());
 }
 
