@@ -26,10 +26,10 @@ constexpr Duration kHangNoticed = 5s;
 /// each probe.
 Duration timeOfFailover(const Cluster &cluster, const Server &master)
 {
-    constexpr int kRoundTrips = 17;
+    constexpr int kRoundTrips = 17, kWithHandshake = 37;
     const QList<ServerPtr> replicas = cluster.replicasOf(master.key());
     const bool hasHandshake = master.instance.semiSync.masterEnabled && replicas.size() > 1;
-    const Duration time = (kRoundTrips + (hasHandshake ? kHandshakeRoundTrips : 0)) * longestRoundTrip(replicas);
+    const Duration time = (hasHandshake ? kWithHandshake : kRoundTrips) * longestRoundTrip(replicas);
     return std::max(kNoticed, time / kNoticed * kNoticed);
 }
 
