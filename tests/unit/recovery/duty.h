@@ -5,6 +5,7 @@
 #include "server/recovery/recoverer.h"
 #include "server/store/tables/nodetable.h"
 #include "tests/support/bothflavors.h"
+#include "tests/support/countedsession.h"
 #include "tests/support/eventlog.h"
 #include "tests/support/handclock.h"
 #include "tests/support/memorywatch.h"
@@ -59,9 +60,10 @@ struct Duty {
                          events,
                          QStringLiteral("node1"),
                          QStringLiteral("token1"),
-                         [this](const InstanceKey &key, const LinkOptions &) {
-                             replicaConnections += key.host == u"a" ? 0 : 1;
-                             return servers.connect(key);
+                         [this](const InstanceKey &key, const LinkOptions &) -> std::unique_ptr<Session> {
+                             if (key.host == u"a")
+                                 return servers.connect(key);
+                             return std::make_unique<CountedSession>(servers.connect(key), replicaConnections);
                          }}};
     HookSettings told;
     QStringList demoted; ///< the servers that are to be kept from taking writes; `not a`: that one may after all
