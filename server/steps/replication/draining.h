@@ -37,6 +37,7 @@ StepOutcome restartThreads(ServerJob &job, const QJsonObject &prior);
 StepOutcome resumeThreads(ServerJob &job, const QJsonObject &prior);
 
 /// Does `work` with semi-sync off on the server as a master: its commits might wait for replicas that are not there.
+/// On a writable server under a durability policy, semi-sync stays on.
 StepOutcome withoutAcknowledgements(ServerJob &job, const std::function<StepOutcome()> &work);
 
 } // namespace baton

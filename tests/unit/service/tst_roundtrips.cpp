@@ -131,7 +131,7 @@ private Q_SLOTS:
     void aReplicaThatDiesInItsHandshakeIsLostAndRejoinsLater()
     {
         if (!isMariaDb())
-            return;
+            return; // the servers in memory tell a login from a handshake only as MariaDB
         roundTripsOf(killMasterOfSlowReplica, {}, [](DrainSite &site) {
             site.servers.kill(u"e3"_s);
             const Recovery recovery = endedRecovery(site);
