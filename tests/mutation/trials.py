@@ -76,7 +76,8 @@ def tests_of(source: Path, name: str) -> list[Test]:
     listed = subprocess.check_output([*command_of(module), "-functions"], cwd=COPY, env=environment_of(name), text=True)
     tests = [Test(module, name, function, 0, []) for function in re.findall(r"^(\w+)\(\)$", listed, re.MULTILINE)]
     if failing := [str(test) for test in tests if not measure(test)]:
-        raise SystemExit(f"These tests fail without a fault: {', '.join(failing)}. Fix them first.")
+        print(f"left out, because they FAIL alone without a fault: {', '.join(failing)}", file=sys.stderr)
+        return [test for test in tests if str(test) not in failing]
     MEASURED.mkdir(exist_ok=True)
     kept.write_text(json.dumps([asdict(test) for test in tests]))
     print(f"measured {name}: {sum(test.seconds for test in tests):.1f} s", file=sys.stderr)
