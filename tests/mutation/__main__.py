@@ -19,7 +19,7 @@ from mutation.sources import AREAS, area_of, update_copy
 
 def parse() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="./dev mutate", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("where", nargs="*", help=f"an area ({', '.join(AREAS)}), a part of a path, or a fault's number (default: all areas)")
+    parser.add_argument("where", nargs="*", help=f"an area ({', '.join(AREAS)}), a part of a path, or a fault's number")
     parser.add_argument("--seed", type=int, default=random.randrange(1_000_000), help="default: drawn")
     parser.add_argument("--count", type=int, default=100, help="how many faults to draw; 0 takes all (default: %(default)s)")
     parser.add_argument("--seconds", type=float, default=60, help="of tests for each fault; 0 only lists those that no test reaches")

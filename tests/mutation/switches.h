@@ -29,14 +29,16 @@ inline bool reach(unsigned fault)
     return active && number == active;
 }
 
-template <unsigned Fault> bool isOn()
+template<unsigned Fault>
+bool isOn()
 {
     static const bool on = reach(Fault);
     return on;
 }
 
 /// A fault counts as reached only where it would change the value.
-template <unsigned NeverTrue> constexpr bool condition(bool value)
+template<unsigned NeverTrue>
+constexpr bool condition(bool value)
 {
     if (std::is_constant_evaluated())
         return value;
