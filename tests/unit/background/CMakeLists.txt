@@ -4,7 +4,7 @@ baton_add_test(unit/background
   SOURCES
     ../decisions/story.cpp
     ${PROJECT_SOURCE_DIR}/tests/support/memorydecisionlog.cpp ${PROJECT_SOURCE_DIR}/tests/support/memorydecisionlogmarks.cpp
-    ${PROJECT_SOURCE_DIR}/tests/support/memorygroup.cpp
+    ${PROJECT_SOURCE_DIR}/tests/support/memorygroup.cpp ${PROJECT_SOURCE_DIR}/tests/support/memorywatch.cpp
     tst_analysislog.cpp
     tst_attempts.cpp
     tst_backendsync.cpp
@@ -36,5 +36,7 @@ baton_add_test(unit/background
     tst_watchedfleet.cpp
     tst_writewatch.cpp
     tst_factrecording.cpp
-  ALONE tst_factrecording.cpp
+    tst_durabilitykeeper.cpp
+    tst_storedrepairs.cpp
+  ALONE tst_factrecording.cpp tst_durabilitykeeper.cpp tst_storedrepairs.cpp ${PROJECT_SOURCE_DIR}/tests/support/memorywatch.cpp
   LINK baton_service baton_memoryfleet)

@@ -300,6 +300,7 @@ private Q_SLOTS:
     void aReasonHasToSaySomething()
     {
         m_answer = answeringServer();
+        QCOMPARE(command({u"-c"_s, u"discover"_s, u"-i"_s, u"db1.example:3306"_s}).exit, 0);
         const Run blank = command({u"-c"_s, u"begin-downtime"_s, u"-i"_s, u"db1"_s, u"-reason"_s, u" "_s});
         QCOMPARE(blank.exit, 1);
         QVERIFY2(blank.fatal.value(0).contains(u"--reason"_s), qPrintable(blank.fatal.value(0)));

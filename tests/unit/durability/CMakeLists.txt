@@ -14,4 +14,7 @@ baton_add_test(unit/durability OPTIMISED
     tst_managedplans.cpp
     tst_pendingrepairs.cpp
     tst_enforcedsemisync.cpp
+    tst_protection.cpp
+    tst_repairsettings.cpp
+  ALONE tst_protection.cpp tst_repairsettings.cpp
   LINK baton_model)

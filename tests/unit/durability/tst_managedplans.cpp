@@ -187,6 +187,18 @@ private Q_SLOTS:
         QCOMPARE(stepsOf(change(c, u"stop-replica"_s, "a").valueOr({}), kFencing), u"change-semi-sync b");
     }
 
+    void aServerInMaintenanceIsNotChangedToKeepCommitsFlowing()
+    {
+        C c;
+        c.instance("b").semiSync.replicaEnabled = c.instance("b").semiSync.replicaStatus = false;
+        c.server("b").marks.inMaintenance = true;
+        QCOMPARE(stepsOf(change(c, u"stop-replica"_s, "a").valueOr({}), kFencing), u"change-semi-sync m");
+        c.server("m").marks.inMaintenance = true;
+        const Plan plan = change(c, u"stop-replica"_s, "a").valueOr({});
+        QCOMPARE(stepsOf(plan, kFencing), u"");
+        QVERIFY(plan.warnings.join(u' ').contains(u"m:3306 will commit alone"));
+    }
+
     void theLastRemoteReplicaLeavesOnlyUnderLossless()
     {
         C c;

@@ -17,7 +17,7 @@ class TstUpkeep : public QObject
     struct C : ProtectedCluster {
         QSet<quint32> connected{2, 3};
         QSet<InstanceKey> busy{}, disconnected{};
-        Mono lastTransfer = kNever;
+        Mono lastTransfer = kNever, lastHelp = kNever;
         bool mayEnd = true, isForgotten = false, isBeforePromotion = false;
 
         void stopAcknowledging(const char *name)
@@ -43,24 +43,30 @@ class TstUpkeep : public QObject
         }
     };
 
-    /// The action and its replica, then the phase and the replicas of the record. `?` marks one that may have lost its relay log.
-    static QString after(const std::function<void(C &)> &change)
+    static DurabilityStep stepAfter(const std::function<void(C &)> &change)
     {
         C c;
         change(c);
         const Cluster cluster = c.cluster();
-        const DurabilityStep step = nextDurabilityStep({.cluster = cluster,
-                                                        .master = *cluster.find(keyOf(u"m"_s)),
-                                                        .policy = c.policy,
-                                                        .now = at(0s),
-                                                        .connected = c.connected,
-                                                        .busy = c.busy,
-                                                        .triedLately = c.disconnected,
-                                                        .reconnecting = c.disconnected,
-                                                        .lastTransfer = c.lastTransfer,
-                                                        .mayEnd = c.mayEnd,
-                                                        .isForgotten = c.isForgotten,
-                                                        .isBeforePromotion = c.isBeforePromotion});
+        return nextDurabilityStep({.cluster = cluster,
+                                   .master = *cluster.find(keyOf(u"m"_s)),
+                                   .policy = c.policy,
+                                   .now = at(0s),
+                                   .connected = c.connected,
+                                   .busy = c.busy,
+                                   .triedLately = c.disconnected,
+                                   .reconnecting = c.disconnected,
+                                   .lastHelp = c.lastHelp,
+                                   .lastTransfer = c.lastTransfer,
+                                   .mayEnd = c.mayEnd,
+                                   .isForgotten = c.isForgotten,
+                                   .isBeforePromotion = c.isBeforePromotion});
+    }
+
+    /// The action and its replica, then the phase and the replicas of the record. `?` marks one that may have lost its relay log.
+    static QString after(const std::function<void(C &)> &change)
+    {
+        const DurabilityStep step = stepAfter(change);
         const QStringList actions = u"none look store alone on enable disable release disconnect restore"_s.split(u' ');
         QString text = (actions.at(int(step.action)) + u' ' + step.replica.host).trimmed();
         if (!step.record)
@@ -237,6 +243,73 @@ private Q_SLOTS:
         QCOMPARE(after(useFilter), u"store: ending a b");
         QCOMPARE(after([&](C &c) { useFilter(c), c.record.settingsDigest = c.policy.durability.digest(); }), u"none");
         QCOMPARE(after([](C &c) { c.record.phase = DurabilityPhase::Ending; }), u"restore");
+    }
+
+    void aReplicaThatWasJustEnabledGetsASecondBeforeTheMasterGoesOnAlone()
+    {
+        QCOMPARE(after([](C &c) { c.stall(3500ms), c.lastHelp = at(-100ms); }), u"look");
+        QCOMPARE(after([](C &c) { c.stall(4s), c.lastHelp = at(-100ms); }), u"alone: alone a b");
+    }
+
+    void aStrictMariaDbIsHelpedToSendItsBinaryLog()
+    {
+        const auto stall = [](C &c) {
+            c.configure(DurabilityPolicy::Strict, false), c.stall(1min);
+            c.instance("m").commits.waiting = 1, c.instance("m").binlog.position = 2000;
+        };
+        QCOMPARE(after(stall), u"look");
+        QCOMPARE(after([&](C &c) { stall(c), c.builder.find(u"m"_s).mariaDb(u"0-1-10"_s); }), u"release");
+    }
+
+    void aChangeToStrictEndsThePhaseAlone()
+    {
+        QCOMPARE(after([](C &c) {
+                     c.record.phase = DurabilityPhase::Alone;
+                     c.policy.durability.byFilter = {{u"*"_s, DurabilityPolicy::Strict}};
+                 }),
+                 u"store: unconfirmed a b");
+    }
+
+    void aMariaDbThatWouldDiscardItsRelayLogIsRecordedSoBeforeItsRestart()
+    {
+        QCOMPARE(after([](C &c) {
+                     c.builder.find(u"b"_s)
+                         .mariaDb(u"0-1-9"_s, u"0-1-10"_s)
+                         .threads(ThreadState::Running, ThreadState::Stopped);
+                     c.instance("b").replication.sqlDelay = 60, c.busy << keyOf(u"a"_s), c.entry("a").startedAt = 0;
+                 }),
+                 u"disable b: protected a? b?");
+    }
+
+    void aReplicaThatIsDownIsNotChangedAndWobblingUptimesStoreNothing()
+    {
+        QCOMPARE(after([](C &c) {
+                     c.drop("b"), c.server("b").observation.failingSince = at(-1s), c.instance("b").logBin = false;
+                 }),
+                 u"none");
+        QCOMPARE(after([](C &c) { c.instance("b").startedAt += 1; }), u"none");
+    }
+
+    void onlyAChangeOfTheAcknowledgingReplicasIsLogged()
+    {
+        QCOMPARE(stepAfter([](C &c) { c.drop("b"); }).why, u"Commits on m:3306 wait for one of these replicas: a:3306");
+        QCOMPARE(stepAfter([](C &c) { c.entry("b").startedAt = 0; }).why, u"");
+    }
+
+    void aReachableReplicaThatLeavesIsCheckedUnderItsLock()
+    {
+        const auto disabled = [](const std::function<void(C &)> &change) { return stepAfter(change).disabled; };
+        QCOMPARE(disabled([](C &c) { c.stopAcknowledging("b"); }), QList{keyOf(u"b"_s)});
+        QVERIFY(disabled([](C &c) { c.drop("b"); }).isEmpty());
+    }
+
+    void aRestartOfTheMasterIsRecordedOnlyOnceItIsWritable()
+    {
+        const auto restart = [](C &c) { c.instance("m").startedAt += 100; };
+        QCOMPARE(stepAfter(restart).record->masterStartedAt, C::kStartedAt + 100);
+        const auto readOnly = [&](C &c) { restart(c), c.instance("m").readOnly = true; };
+        QCOMPARE(after(readOnly), u"none");
+        QCOMPARE(stepAfter([&](C &c) { readOnly(c), c.drop("b"); }).record->masterStartedAt, C::kStartedAt);
     }
 
     void aFilterThatNamesTheClusterWinsAndThenTheStrictest()

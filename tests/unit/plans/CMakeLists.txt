@@ -9,4 +9,6 @@ baton_add_test(unit/plans
     tst_planrunnerowner.cpp
     tst_plansinmemory.cpp
     tst_durabilityrecords.cpp
+    tst_planrecords.cpp
+  ALONE tst_planrecords.cpp
   LINK baton_ha baton_recovery baton_memoryfleet)

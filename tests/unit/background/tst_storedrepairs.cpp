@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/background/repair/repairer.h"
+#include "tests/support/admitting.h"
+#include "tests/support/handclock.h"
+#include "tests/support/loglines.h"
+#include "tests/support/testmain.h"
+#include "tests/support/virtualtime.h"
+#include "tests/unit/background/repairparts.h"
+#include "tests/unit/durability/protectedcluster.h"
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+/// When the Repairer reviews and carries out the repair that is stored for the replica a.
+class TstStoredRepairs : public QObject
+{
+    Q_OBJECT
+
+    struct Site : ProtectedCluster {
+        Site()
+        {
+            server("a").marks.record = SharedRecord(ServerRecord{.repair = PendingRepair{.master = keyOf(u"m"_s)}});
+        }
+
+        /// What one tick leads to.
+        QString tick(const Admit &admit = admitAll)
+        {
+            QStringList done;
+            const FleetPtr fleet = std::make_shared<const FleetSnapshot>(snapshotOf(cluster()));
+            Repairer::Parts parts = repairParts(
+                clock, [fleet] { return fleet; },
+                [&](const ChangeOrder &order) { return done << order.command, result; });
+            parts.reviewRepair = [&](const InstanceKey &) { return done << u"review"_s, isDue; };
+            Repairer repairer(parts, policy);
+            repairer.tick(admit);
+            VirtualTime::pass(1s);
+            repairer.stop();
+            return done.join(u' ');
+        }
+
+        HandClock clock;
+        Result<bool> isDue = true;
+        Status result = Done{};
+    };
+
+private Q_SLOTS:
+    void initTestCase()
+    {
+#ifdef BATON_FINDS_RACES
+        QSKIP("needs virtual time");
+#endif
+    }
+
+    void itIsReviewedAlsoWhileItMayNotBeCarriedOut()
+    {
+        Site s;
+        QCOMPARE(s.tick(), u"review repair");
+        QCOMPARE(s.tick(refusing(AutoAction::Repair)), u"review");
+        QCOMPARE(s.tick(refusing(AutoAction::Durability)), u"");
+        s.isDue = false;
+        QCOMPARE(s.tick(), u"review");
+    }
+
+    void whatKeepsItWaitingIsLogged()
+    {
+        const LogLines log;
+        Site s;
+        s.result = Error{ErrorCode::Refused, u"no privilege"_s};
+        QCOMPARE(s.tick(), u"review repair");
+        s.isDue = Error{ErrorCode::Storage, u"no backend"_s};
+        QCOMPARE(s.tick(), u"review");
+        const QString waits = u"What an earlier plan could not do on a:3306 has to wait: "_s;
+        QCOMPARE(log.all(), (QStringList{waits + u"no privilege"_s, waits + u"no backend"_s}));
+    }
+};
+
+BATON_TEST_IN_VIRTUAL_TIME(TstStoredRepairs)
+#include "tst_storedrepairs.moc"
