@@ -8,6 +8,7 @@
 #include <QRegularExpression>
 #include <QSslServer>
 #include <QTcpSocket>
+#include <functional>
 
 namespace baton::test {
 
@@ -52,6 +53,8 @@ public:
     bool silent = false;   ///< accepts requests and answers nothing before speakUp()
     bool hangsUp = false;  ///< accepts requests and closes the connection
     qsizetype missing = 0; ///< this many bytes of the answer are never sent
+    /// Is called for each request before it is answered.
+    std::function<void(const Asked &)> onRequest;
 
     /// Answers the requests that came while it was silent.
     void speakUp()
@@ -95,11 +98,14 @@ private:
         text += came;
         if (!text.contains("\r\n\r\n"))
             return;
-        m_asked << parse(std::exchange(text, {}));
+        const Asked asked = parse(std::exchange(text, {}));
+        m_asked << asked;
+        if (onRequest)
+            onRequest(asked);
         if (silent)
-            m_waiting.append({&socket, m_asked.last()});
+            m_waiting.append({&socket, asked});
         else
-            reply(socket, m_asked.last());
+            reply(socket, asked);
     }
 
     static Asked parse(const QByteArray &text)

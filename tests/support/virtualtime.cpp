@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/virtualtime.h"
 
+#include "tests/support/stilltime.h"
+
 #ifdef BATON_FINDS_RACES
 
 namespace baton::test {
@@ -9,6 +11,10 @@ namespace baton::test {
 VirtualTime::VirtualTime(quint32 /*seed*/, std::function<void(Duration)> /*passed*/) {}
 VirtualTime::~VirtualTime() = default;
 void VirtualTime::pass(Duration /*time*/) {}
+
+StillTime::StillTime() = default;
+StillTime::~StillTime() = default;
+void StillTime::pass(Duration /*time*/) {}
 
 } // namespace baton::test
 
@@ -38,6 +44,9 @@ constexpr Nanos kForEver = std::numeric_limits<Nanos>::max();
 constexpr Nanos kSecond = 1'000'000'000;
 /// A thread that waits for a lock looks at it again after this time: one that lives in real time may have had it.
 constexpr Nanos kLookAgain = kSecond / 10;
+
+/// This thread's monotonic clock in StillTime, and otherwise 0.
+constinit thread_local Nanos stillClock = 0;
 
 /// A function of the C library that one below takes the place of.
 template<typename Function>
@@ -344,9 +353,12 @@ int pthread_cond_broadcast(pthread_cond_t *condition) noexcept
 
 int clock_gettime(clockid_t clock, timespec *time) noexcept
 {
-    if (!isVirtual(clock))
+    if (isVirtual(clock))
+        *time = timeOf(scheduler->now());
+    else if (stillClock != 0 && clock == CLOCK_MONOTONIC)
+        *time = timeOf(stillClock);
+    else
         return realGetTime(clock, time);
-    *time = timeOf(scheduler->now());
     return 0;
 }
 
@@ -361,9 +373,12 @@ int gettimeofday(timeval *time, void *zone) noexcept
 
 int clock_nanosleep(clockid_t clock, int flags, const timespec *time, timespec *rest)
 {
-    if (self == nullptr)
+    if (self != nullptr)
+        scheduler->await(*self, nullptr, nanosOf(*time) + (flags == TIMER_ABSTIME ? 0 : scheduler->now()));
+    else if (stillClock != 0 && flags != TIMER_ABSTIME)
+        stillClock += nanosOf(*time);
+    else
         return realSleep(clock, flags, time, rest);
-    scheduler->await(*self, nullptr, nanosOf(*time) + (flags == TIMER_ABSTIME ? 0 : scheduler->now()));
     return 0;
 }
 
@@ -449,6 +464,24 @@ void VirtualTime::pass(Duration time)
 {
     if (self != nullptr)
         scheduler->await(*self, nullptr, scheduler->now() + std::chrono::nanoseconds(time).count());
+}
+
+StillTime::StillTime()
+{
+    timespec now{};
+    realGetTime(CLOCK_MONOTONIC, &now);
+    stillClock = nanosOf(now);
+}
+
+StillTime::~StillTime()
+{
+    stillClock = 0;
+}
+
+void StillTime::pass(Duration time)
+{
+    if (stillClock != 0)
+        stillClock += std::chrono::nanoseconds(time).count();
 }
 
 } // namespace baton::test
