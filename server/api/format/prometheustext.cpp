@@ -48,13 +48,13 @@ void addNodeMetrics(MetricFamilies &out, const NodeFacts &node)
 {
     out.add("build_info", "The version of this node.", 1, {{"version", node.version}});
     out.add("node_healthy", "1 while this node can use its backend and, with raft, its log.", node.healthy);
-    out.add("node_leader", "1 on the node that recovers.", node.isLeader);
+    out.add("node_leader", "1 on the leader, which runs the recoveries.", node.isLeader);
     out.add("nodes_available", "Nodes that this one has recently had contact with, itself included.",
             double(node.available.size()));
     out.add("recoveries_disabled", "1 while automatic recoveries are switched off everywhere.", node.globallyDisabled);
     out.add("failover_brake", "1 while the failover brake is engaged.", node.brake.isEngaged());
     if (node.isRaft)
-        out.add("raft_quorum", "1 while this node belongs to a majority that has a leader.", node.noQuorum.isEmpty());
+        out.add("raft_quorum", "1 while this node has a quorum and a leader.", node.noQuorum.isEmpty());
 }
 
 void addMeasureMetrics(MetricFamilies &out, const QList<Measure> &measures)
@@ -92,7 +92,7 @@ void addServerMetrics(MetricFamilies &out, const Server &server, const QString &
     if (!seen.valid())
         return;
     out.add("server_read_only", "1 while the server is read-only.", instance.readOnly, labels);
-    out.add("server_probe_seconds", "How long the server took for its last response.",
+    out.add("server_probe_seconds", "Duration of the server's last probe.",
             std::chrono::duration<double>(seen.latency).count(), labels);
     const Replication &link = instance.replication;
     if (!link.master.isValid())
@@ -100,7 +100,7 @@ void addServerMetrics(MetricFamilies &out, const Server &server, const QString &
     out.add("replica_running", "1 while both replication threads run.",
             link.ioThread == ThreadState::Running && link.sqlThread == ThreadState::Running, labels);
     if (instance.lagSeconds)
-        out.add("replica_lag_seconds", "How far the replica is behind, less the delay that it has on purpose.",
+        out.add("replica_lag_seconds", "The replica's lag beyond its configured delay.",
                 double(std::max<qint64>(0, *instance.lagSeconds - link.sqlDelay)), labels);
 }
 
@@ -120,7 +120,7 @@ void addFleetMetrics(MetricFamilies &out, const Scrape &scrape)
     for (const FindingView &view : withAdditionalViews(scrape.findings)) {
         const Finding &finding = view.finding;
         if (finding.code != AnalysisCode::NoProblem)
-            out.add("finding", "What the analysis says of a server, and what keeps Baton from recovering it.", 1,
+            out.add("finding", "1 for each problem of a server; gate is open, or names what blocks its recovery.", 1,
                     {{"cluster", clusterLabel(fleet, finding.facts.clusterName)},
                      {"server", finding.key().toString()},
                      {"code", toString(finding.code)},
@@ -134,7 +134,7 @@ void addFleetMetrics(MetricFamilies &out, const Scrape &scrape)
         const QString cluster = clusterLabel(fleet, one.clusterName);
         if (const ClusterPtr tree = fleet.clusters.value(one.clusterName); tree && isUnprotectedOnPurpose(fleet, *tree))
             out.add("cluster_unprotected_allowed",
-                    "1 while a drain or restart with --allow-unprotected has its replica.", 1,
+                    "1 while a drain or rolling restart with --allow-unprotected may leave the cluster unprotected.", 1,
                     {{"cluster", cluster}, {"server", one.master.toString()}});
         out.add("cluster_ready", "1 when Baton would replace the master if it died now.", one.ready(),
                 {{"cluster", cluster}, {"server", one.master.toString()}});
@@ -152,10 +152,10 @@ void addFleetMetrics(MetricFamilies &out, const Scrape &scrape)
 void addPublishingMetrics(MetricFamilies &out, const PublishingState &state)
 {
     for (const QString &name : state.doubts.keys())
-        out.add("published_master_in_doubt", "Two servers may take the writes of this cluster.", 1,
-                {{"cluster", name}});
+        out.add("published_master_in_doubt",
+                "1 while Baton cannot tell which server to publish as the cluster's master.", 1, {{"cluster", name}});
     for (const DestinationState &one : state.destinations) {
-        out.add("destination_pending", "Masters that a store or a proxy is not known to have.", one.pending,
+        out.add("destination_pending", "Masters that have not been delivered to a store or a proxy yet.", one.pending,
                 {{"destination", one.name}});
         out.add("destination_up", "0 while a store or a proxy is unavailable, or refuses a master.",
                 one.trouble.isEmpty(), {{"destination", one.name}});

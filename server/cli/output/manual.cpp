@@ -74,7 +74,7 @@ QString plain(const char *text)
 QString wordsForManualPage()
 {
     QString text =
-        u".SH VERBS AND OTHER WORDS\nThe verbs ask the running service. A change shows its outcome, and asks.\n"
+        u".SH VERBS AND OTHER COMMANDS\nThe verbs ask the running service. A change shows its outcome, and asks.\n"
         "Their exit codes: 0 done, 1 failed or refused, 2 wrong usage, 3 the service does not respond, 4 not confirmed.\n"_s;
     for (const CommandSpec &spec : commandSpecs()) {
         if (spec.word.kind != CommandSpec::Word::Kind::None)
