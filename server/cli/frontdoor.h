@@ -9,12 +9,16 @@
 #include <QStringList>
 #include <functional>
 #include <memory>
+#include <thread>
 
 class QTextStream;
 
 namespace baton {
 
+class ServerConnection;
 struct LinkOptions;
+struct ServerLogin;
+struct ServerTls;
 struct Settings;
 
 /// Exit codes of the program.
@@ -47,6 +51,13 @@ struct CliPorts {
     std::function<Status(const Settings &)> forceRaftGroup{};
     /// Carries out custom-command, and returns the output.
     std::function<Result<QString>(const Settings &, const QString &host, const QString &name)> runAgentCommand{};
+    /// Lets that much of the clock's time pass. It may return earlier once the calling thread is to stop.
+    std::function<void(Duration, const std::stop_token &)> sleep = [](Duration time, const std::stop_token &) {
+        std::this_thread::sleep_for(time);
+    };
+    /// Runs the statements of a drill's client; empty for askAsApplication().
+    std::function<Result<QStringList>(ServerConnection &, const ServerLogin &, const ServerTls &, const QStringList &)>
+        askAsClient{};
 };
 
 /// The program's front door: reads the words after the program's name, does what they say, returns the exit code. Fatal

@@ -116,7 +116,7 @@ private:
     Status await(const std::function<Status()> &check) const
     {
         const Mono began = m_call.ports.clock.now();
-        for (Mono nextNote = began + 10s;; std::this_thread::sleep_for(200ms)) {
+        for (Mono nextNote = began + 10s;; m_call.ports.sleep(200ms, {})) {
             Status result = check();
             const Mono now = m_call.ports.clock.now();
             if (result || now - began > m_timeout)
@@ -146,7 +146,7 @@ private:
     Status checkNobodyWrites() const
     {
         BATON_TRY(before, probe(m_master));
-        std::this_thread::sleep_for(2s);
+        m_call.ports.sleep(2s, {});
         BATON_TRY(after, probe(m_master));
         if (before.instance.binlog != after.instance.binlog)
             return failed(
@@ -475,7 +475,7 @@ Result<int> drill(Call &call)
     BATON_TRY(login, applicationLogin(call));
     login.forbidsClearText = settings.mySqlTopologyForbidClearTextPassword;
     BATON_TRY(service, Service::find(call));
-    DrillClient client(login, applicationTls(settings));
+    DrillClient client(call.ports, login, applicationTls(settings));
     Drill drill(call, settings, service, client, timeout);
     if (const Status ready = drill.checkCanBegin(); !ready)
         return failed(u"The drill does not begin: %1."_s.arg(ready.error().message));

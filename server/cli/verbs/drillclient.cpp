@@ -11,11 +11,17 @@ namespace baton::verbs {
 
 using namespace Qt::StringLiterals;
 
-DrillClient::DrillClient(ServerLogin login, ServerTls tls) : m_login(std::move(login)), m_tls(std::move(tls)) {}
+DrillClient::DrillClient(const CliPorts &ports, ServerLogin login, ServerTls tls)
+    : m_ports(ports)
+    , m_login(std::move(login))
+    , m_tls(std::move(tls))
+{
+}
 
 Result<QStringList> DrillClient::ask(ServerConnection &connection, const QStringList &statements) const
 {
-    return askAsApplication(connection, m_login, m_tls, statements);
+    return m_ports.askAsClient ? m_ports.askAsClient(connection, m_login, m_tls, statements)
+                               : askAsApplication(connection, m_login, m_tls, statements);
 }
 
 // Here and below, a transaction keeps a proxy from sending the query to a reader.
@@ -51,7 +57,7 @@ Status DrillClient::start()
                     {u"CREATE TABLE IF NOT EXISTS baton_drill (id BIGINT PRIMARY KEY) ENGINE=InnoDB"_s,
                      u"DELETE FROM baton_drill"_s, u"INSERT INTO baton_drill VALUES (0)"_s, u"BEGIN"_s,
                      u"SELECT id FROM baton_drill"_s}));
-    m_lastAcknowledged = Steady::now();
+    m_lastAcknowledged = m_ports.clock.now();
     m_writer = std::jthread([this](const std::stop_token &stop) { write(stop); });
     return Done{};
 }
@@ -59,7 +65,7 @@ Status DrillClient::start()
 void DrillClient::write(const std::stop_token &stop)
 {
     ServerConnection connection;
-    for (qint64 row = 1; !stop.stop_requested(); ++row, std::this_thread::sleep_for(20ms)) {
+    for (qint64 row = 1; !stop.stop_requested(); ++row, m_ports.sleep(20ms, stop)) {
         const Result<QStringList> done =
             ask(connection, {u"SET autocommit = 1"_s, u"INSERT INTO baton_drill VALUES (%1)"_s.arg(row)});
         connection.close();
@@ -69,9 +75,8 @@ void DrillClient::write(const std::stop_token &stop)
             continue;
         }
         m_rows << row;
-        const Steady::time_point now = Steady::now();
-        m_outage =
-            std::max(m_outage, std::chrono::duration_cast<Duration>(now - std::exchange(m_lastAcknowledged, now)));
+        const Mono now = m_ports.clock.now();
+        m_outage = std::max(m_outage, now - std::exchange(m_lastAcknowledged, now));
     }
 }
 
@@ -90,8 +95,7 @@ QString DrillClient::lastError() const
 Duration DrillClient::takeOutage()
 {
     const std::lock_guard lock(m_mutex);
-    return std::max(std::exchange(m_outage, {}),
-                    std::chrono::duration_cast<Duration>(Steady::now() - m_lastAcknowledged));
+    return std::max(std::exchange(m_outage, {}), m_ports.clock.now() - m_lastAcknowledged);
 }
 
 Result<qint64> DrillClient::countLost() const

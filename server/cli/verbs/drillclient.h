@@ -4,8 +4,8 @@
 
 #include "model/base/result.h"
 #include "model/base/time.h"
+#include "server/cli/frontdoor.h"
 #include "server/core/serverconnection.h"
-#include "server/mysql/session.h"
 
 #include <QSet>
 #include <mutex>
@@ -18,7 +18,7 @@ class DrillClient
 {
 public:
     /// `tls` is used if the login fails without it.
-    DrillClient(ServerLogin login, ServerTls tls);
+    DrillClient(const CliPorts &ports, ServerLogin login, ServerTls tls);
 
     /// Fails unless the address leads to the server of that session. Writes nothing.
     Status checkLeadsTo(Session &server) const;
@@ -35,17 +35,17 @@ public:
     Result<qint64> countLost() const;
 
 private:
-    using Steady = std::chrono::steady_clock;
     /// Connects, runs the statements, and returns the first column of their rows.
     Result<QStringList> ask(ServerConnection &connection, const QStringList &statements) const;
     void write(const std::stop_token &stop);
 
+    const CliPorts &m_ports;
     ServerLogin m_login;
     ServerTls m_tls;
     mutable std::mutex m_mutex; ///< guards the next four
     QSet<qint64> m_rows;
     QString m_error;
-    Steady::time_point m_lastAcknowledged;
+    Mono m_lastAcknowledged;
     Duration m_outage{};
     std::jthread m_writer;
 };

@@ -4,8 +4,6 @@
 
 #include "server/core/clock.h"
 
-#include <thread>
-
 namespace baton::verbs {
 
 using namespace Qt::StringLiterals;
@@ -52,7 +50,7 @@ Status RemedyRunner::execute(const InstanceKey &server, const QStringList &lines
 
 Status RemedyRunner::await(const QString &what, const std::function<Result<bool>()> &isDone) const
 {
-    for (bool isSaid = false;; std::this_thread::sleep_for(200ms)) {
+    for (bool isSaid = false;; m_call.ports.sleep(200ms, {})) {
         BATON_CHECK(checkNotInterrupted());
         BATON_TRY(done, isDone());
         if (done)
@@ -134,7 +132,7 @@ Status RemedyRunner::runStep(const Cure::Step &step, const InstanceKey &server) 
     // The next replica must not be stopped before this one is back, or commits could wait.
     const Mono end = m_call.ports.clock.now() + 30s;
     return await(u"for %1 to replicate again"_s.arg(server.toString()), [&]() -> Result<bool> {
-        std::this_thread::sleep_for(500ms); // an IO thread shows as running before the source refuses it
+        m_call.ports.sleep(500ms, {}); // an IO thread shows as running before the source refuses it
         BATON_TRY(now, m_call.ports.probe(m_settings, server));
         if (m_call.ports.clock.now() > end)
             return Error{ErrorCode::Timeout,

@@ -88,6 +88,7 @@ static std::atomic<bool> &interruption()
 
 void deferInterrupts()
 {
+    interruption() = false;
     for (const int number : {SIGINT, SIGTERM, SIGHUP})
         (void)std::signal(number, [](int) { interruption() = true; });
     (void)std::signal(SIGPIPE, SIG_IGN);
