@@ -46,6 +46,8 @@ public:
         m_answers[path].append({code == kNone ? QByteArray() : QByteArray::number(code) + " x", body, more});
         return *this;
     }
+    /// Works out the answer to each request that on() has none for.
+    std::function<QByteArray(const Asked &)> respond;
     /// Answers to other requests, whose path has the key in it.
     QMap<QByteArray, QByteArray> others;
     /// The answer to all that remain. Without a status: 200 for an answer, 404 for none.
@@ -142,7 +144,7 @@ private:
             return found->size() > 1 ? found->takeFirst() : found->first();
         if (hangsUp)
             return {};
-        QByteArray body = answer;
+        QByteArray body = respond ? respond(asked) : answer;
         for (auto other = others.cbegin(); other != others.cend(); ++other) {
             if (byVerb.contains(QString::fromUtf8(other.key())))
                 body = other.value();
