@@ -66,12 +66,6 @@ class TstDurabilityKeeper : public QObject
 
 private Q_SLOTS:
     void initTestCase_data() { addFlavors(); }
-    void initTestCase()
-    {
-#ifdef BATON_FINDS_RACES
-        QSKIP("needs virtual time");
-#endif
-    }
 
     void aPolicyBeginsOnlyIfItIsConfiguredAndAdmitted()
     {
@@ -500,5 +494,7 @@ private Q_SLOTS:
     }
 };
 
+#ifndef BATON_FINDS_RACES // it needs virtual time
 BATON_TEST(TstDurabilityKeeper)
+#endif
 #include "tst_durabilitykeeper.moc"

@@ -46,13 +46,6 @@ class TstStoredRepairs : public QObject
     };
 
 private Q_SLOTS:
-    void initTestCase()
-    {
-#ifdef BATON_FINDS_RACES
-        QSKIP("needs virtual time");
-#endif
-    }
-
     void itIsReviewedAlsoWhileItMayNotBeCarriedOut()
     {
         Site s;
@@ -76,5 +69,7 @@ private Q_SLOTS:
     }
 };
 
+#ifndef BATON_FINDS_RACES // it needs virtual time
 BATON_TEST_IN_VIRTUAL_TIME(TstStoredRepairs)
+#endif
 #include "tst_storedrepairs.moc"

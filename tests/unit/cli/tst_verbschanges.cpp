@@ -140,8 +140,6 @@ class TstVerbsChanges : public QObject
     }
 
 private Q_SLOTS:
-    void initTestCase() { VerbSite::requireStillTime(); }
-
     void aChangeIsSentOnlyWithConsent_data()
     {
         QTest::addColumn<QString>("change");
@@ -410,5 +408,7 @@ private Q_SLOTS:
     }
 };
 
+#ifndef BATON_FINDS_RACES // a verb has one thread, and would really wait
 BATON_TEST(TstVerbsChanges)
+#endif
 #include "tst_verbschanges.moc"

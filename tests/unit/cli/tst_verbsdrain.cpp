@@ -66,8 +66,6 @@ class TstVerbsDrain : public QObject
     };
 
 private Q_SLOTS:
-    void initTestCase() { VerbSite::requireStillTime(); }
-
     void anOrderIsSentOnlyWithConsent_data()
     {
         QTest::addColumn<QString>("change");
@@ -182,5 +180,7 @@ private Q_SLOTS:
     }
 };
 
+#ifndef BATON_FINDS_RACES // a verb has one thread, and would really wait
 BATON_TEST(TstVerbsDrain)
+#endif
 #include "tst_verbsdrain.moc"

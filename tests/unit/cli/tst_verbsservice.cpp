@@ -52,8 +52,6 @@ class TstVerbsService : public QObject
     }
 
 private Q_SLOTS:
-    void initTestCase() { VerbSite::requireStillTime(); }
-
     void theConfigurationGivesTheAddressAndTheLogin_data()
     {
         QTest::addColumn<QString>("keys");
@@ -257,5 +255,7 @@ private Q_SLOTS:
     }
 };
 
+#ifndef BATON_FINDS_RACES // a verb has one thread, and would really wait
 BATON_TEST(TstVerbsService)
+#endif
 #include "tst_verbsservice.moc"

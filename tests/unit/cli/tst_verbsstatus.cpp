@@ -109,8 +109,6 @@ class TstVerbsStatus : public QObject
     }
 
 private Q_SLOTS:
-    void initTestCase() { VerbSite::requireStillTime(); }
-
     void theExitCodeIsZeroOnlyIfAllIsWell()
     {
         Clusters site;
@@ -281,5 +279,7 @@ Drain of host db4 by bob (disk): returning.
     }
 };
 
+#ifndef BATON_FINDS_RACES // a verb has one thread, and would really wait
 BATON_TEST(TstVerbsStatus)
+#endif
 #include "tst_verbsstatus.moc"

@@ -123,14 +123,6 @@ public:
             put(name, value);
     }
 
-    /// For initTestCase().
-    static void requireStillTime()
-    {
-#ifdef BATON_FINDS_RACES
-        QSKIP("A verb has one thread, and would really wait here.");
-#endif
-    }
-
     static QByteArray bytes(const QJsonValue &value)
     {
         return QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact).mid(1).chopped(1);
