@@ -35,10 +35,10 @@ public:
 };
 
 /// The service could not write to the files that root or its hooks create. Its user is the one who owns the SQLite file, or else the
-/// runtime directory of the packaged service.
+/// state directory of the packaged service, which also exists while that is stopped.
 Status leaveRoot(const Settings &settings)
 {
-    const QFileInfo owned(settings.usesSqlite() ? settings.sqlite3DataFile : u"/run/baton"_s);
+    const QFileInfo owned(settings.usesSqlite() ? settings.sqlite3DataFile : u"/var/lib/baton"_s);
     const passwd *user =
         ::geteuid() == 0 && owned.exists() && owned.ownerId() != 0 ? ::getpwuid(owned.ownerId()) : nullptr;
     if (!user || (becomeUser(*user) && (::access(".", X_OK) == 0 || ::chdir("/") == 0)))
