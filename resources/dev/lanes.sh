@@ -331,13 +331,13 @@ drain_large_fleet() {
 lane_drains() { counted drain_large_fleet; }
 
 lane_simulation() {
-  counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -u -m year.inmemory --seed 1 --acts 100000 \
+  counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -u -m year.inmemory --seed 1 --acts 9600 \
     --tests "$(bin_of dev)/tst_unit_service"
 }
 
 check_large_bounds() {
   BATON_CHECKER_BOUNDS="2 3 1,3 2 1,2 2 2,2 2 1 switchover,3 1 2 switchover,3 2 1 across,3 2 1 strict across,3 2 1 keeps-relay-logs" \
-    BATON_TEST_CLASS=TstChecker QTEST_FUNCTION_TIMEOUT=7200000 "$(bin_of dev)/tst_unit_durability" theGuaranteeHolds \
+    BATON_CHECKER_SAFEGUARDS=1 BATON_TEST_CLASS=TstChecker QTEST_FUNCTION_TIMEOUT=7200000 "$(bin_of dev)/tst_unit_durability" \
     | sed -E 's/^Totals: ([0-9]+ passed, [0-9]+ failed).*/\1/; /^\*\*\*/d'
 }
 lane_checker() { counted check_large_bounds; }

@@ -61,7 +61,7 @@ private Q_SLOTS:
         using enum Safeguard;
         QTest::addColumn<Bounds>("bounds");
         QTest::newRow("successor in record") << boundsFrom(u"2 1 1"_s, SuccessorInRecord);
-        if (test::kIsSanitized || qEnvironmentVariableIsSet("BATON_CHECKER_BOUNDS"))
+        if (!qEnvironmentVariableIsSet("BATON_CHECKER_SAFEGUARDS"))
             return;
         QTest::newRow("record before alone") << boundsFrom(u"2 2 1"_s, RecordBeforeAlone);
         QTest::newRow("record before enabling") << boundsFrom(u"3 2 1 across"_s, RecordBeforeEnabling);
