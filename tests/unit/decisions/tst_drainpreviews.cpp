@@ -279,6 +279,13 @@ private Q_SLOTS:
             u"db1.east.example east|10.0.0.9 west|two |baton.cloud.example clo|db2.north.example north|nine.example south"_s);
     }
 
+    void withoutServersOrPatternAHostHasNoDataCentre()
+    {
+        const BatonHosts hosts = withPlaces({{{{u"baton.cloud.example"_s}}}}, fleetOfDrainedHosts(), {});
+        QCOMPARE(hosts.nodes.first().dataCenter, QString());
+        QVERIFY(!hosts.backend);
+    }
+
     void theRecordsGiveTheDrainsBack()
     {
         Drain full{7,  {Kind::Host, a}, u"anna"_s, u"kernel"_s, Wall(1s), 2h,    3,
