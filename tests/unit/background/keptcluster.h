@@ -124,6 +124,7 @@ public:
     Admit admit = admitAll;
     Interposer interposer;
     int requests = 0;
+    int reconnects = 0;  ///< with each, all of the keeper's connections are new ones
     QStringList changes; ///< `host: statement`, also those that the interposer has refused
     std::optional<DurabilityKeeper> keeper;
 
@@ -140,6 +141,7 @@ private:
         Answer ask(const QString &statements) override
         {
             ++m_cluster.requests;
+            VirtualTime::pass(1ms);
             const std::optional<Answer> answer =
                 m_cluster.interposer ? m_cluster.interposer(m_host, statements) : std::nullopt;
             return answer ? *answer : m_session->ask(statements);
@@ -150,7 +152,11 @@ private:
             const Answer answer = ask(statement);
             return answer.error ? Status(*answer.error) : Status(Done{});
         }
-        std::optional<std::chrono::steady_clock::time_point> opened() const override { return m_session->opened(); }
+        std::optional<std::chrono::steady_clock::time_point> opened() const override
+        {
+            const auto since = m_session->opened();
+            return since ? std::optional(*since + m_cluster.reconnects * 1s) : since;
+        }
 
     private:
         KeptCluster &m_cluster;

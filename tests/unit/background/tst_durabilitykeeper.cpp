@@ -91,6 +91,22 @@ private Q_SLOTS:
         QCOMPARE(c.requests, 0);
     }
 
+    void aPolicyBeginsOnlyWithAReplicaAndThenInOneGo()
+    {
+        KeptCluster c;
+        c.servers.kill(u"b"_s);
+        c.servers.kill(u"c"_s);
+        c.configure(Strict);
+        c.run(2s);
+        QCOMPARE(c.recorded(), u"none");
+        c.servers.start(u"b"_s);
+        VirtualTime::pass(5s);
+        c.run(250ms);
+        QCOMPARE(c.recorded(), u"protected b");
+        QVERIFY2(durabilityOf(*c.watch->fleet()->find(key("a")))->phase == DurabilityPhase::Protected,
+                 "a failover is planned on what the fleet shows");
+    }
+
     void aReplicaIsRecordedBeforeItsSemiSyncIsEnabled()
     {
         KeptCluster c;
@@ -157,6 +173,22 @@ private Q_SLOTS:
         QCOMPARE(c.recorded(), u"protected c");
         QCOMPARE(c.log.with(u"Cannot keep the durability policy of a:3306: error 3058"_s), 1);
         QVERIFY(!c.record("b").repair);
+    }
+
+    void theMasterIsNotChangedOnAConnectionThatLacksItsLock()
+    {
+        KeptCluster c(Lossless);
+        c.interposer = [&c](const QString &, const QString &statement) -> Response {
+            c.reconnects += int(!asksForLock(statement));
+            return {};
+        };
+        const qint64 revision = c.record("a").durability->revision;
+        c.servers.kill(u"b"_s);
+        c.servers.kill(u"c"_s);
+        c.run(5s);
+        QCOMPARE(c.changes, QStringList());
+        QCOMPARE(c.log.with(u"the connection was lost, and with it the lock"_s), 1);
+        QVERIFY(c.record("a").durability->revision > revision);
     }
 
     void aReplicaThatMayHaveStoppedGetsARepairAndIsTriedLater()
@@ -389,12 +421,16 @@ private Q_SLOTS:
 
     void theEndOfAPolicyLeavesTheOwnSettingsOfAReplica()
     {
-        KeptCluster c(Lossless);
+        KeptCluster c;
+        setSemiSync(c, "b", false, true);
+        c.configure(Lossless);
+        c.run(2s);
         const bool words = c.instance("b").semiSync.sourceWords;
         QVERIFY(c.execute("b", u"SET GLOBAL %1 = 1234"_s.arg(QLatin1StringView(semiSyncWords(words).masterTimeout))));
         c.configure(Unmanaged);
         c.run(2s);
         QCOMPARE(c.instance("b").semiSync.masterTimeoutMs, 1234U);
+        QVERIFY(c.instance("b").semiSync.replicaEnabled && !c.instance("c").semiSync.replicaEnabled);
     }
 
     void forgettingEndsThePolicyOfAMasterThatIsWell()
@@ -455,9 +491,15 @@ private Q_SLOTS:
         QCOMPARE(c.requests, 0);
     }
 
-    void noReplicaIsStoppedAfterTheFailoverWasRolledBack()
+    void noReplicaIsStoppedThatCannotAcknowledgeOrWhoseFailoverWasRolledBack()
     {
         KeptCluster c(Lossless);
+        replaceMaster(c);
+        setSemiSync(c, "b", false, false);
+        c.run(1s);
+        QVERIFY(ioThreadRuns(c, "b") && !ioThreadRuns(c, "c"));
+        setSemiSync(c, "b", false, true);
+        c.changes.clear();
         replaceMaster(c);
         c.watch->round();
         c.watch->stand(true);

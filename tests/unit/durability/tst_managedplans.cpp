@@ -191,12 +191,16 @@ private Q_SLOTS:
     {
         C c;
         c.instance("b").semiSync.replicaEnabled = c.instance("b").semiSync.replicaStatus = false;
+        QVERIFY(change(c, u"relocate"_s, "a", "b").valueOr({}).warnings.isEmpty());
+        QCOMPARE(stepsOf(change(c, u"restart-replica"_s, "a").valueOr({}), kFencing), u"");
         c.server("b").marks.inMaintenance = true;
         QCOMPARE(stepsOf(change(c, u"stop-replica"_s, "a").valueOr({}), kFencing), u"change-semi-sync m");
         c.server("m").marks.inMaintenance = true;
         const Plan plan = change(c, u"stop-replica"_s, "a").valueOr({});
         QCOMPARE(stepsOf(plan, kFencing), u"");
-        QVERIFY(plan.warnings.join(u' ').contains(u"m:3306 will commit alone"));
+        QCOMPARE(plan.warnings,
+                 (QStringList{u"m:3306 will commit alone until a replica can acknowledge"_s,
+                              u"until then, Baton does not replace m:3306 if it fails"_s}));
     }
 
     void theLastRemoteReplicaLeavesOnlyUnderLossless()

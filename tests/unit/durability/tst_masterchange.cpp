@@ -44,6 +44,17 @@ private Q_SLOTS:
         QCOMPARE(before(c, StepKind::PointTo, "b")->replicas[b].startedAt, 0);
     }
 
+    void onlyAPlanThatRestsOnAProofChangesWhatTheOldMasterRequires()
+    {
+        C c;
+        MasterChange change = changeTo(c, u"a"_s);
+        change.from.required = change.to.required = C::upTo(10);
+        QCOMPARE(recordOfReplaced(c.record, change)->required, C::upTo(10));
+        change.needsProof = false;
+        ++c.record.revision;
+        QCOMPARE(recordOfReplaced(c.record, change).valueOr({}).required, C::upTo(5));
+    }
+
     void aFailoverEndsIfAReplicaHasReceivedMoreSinceThePlan()
     {
         C c;

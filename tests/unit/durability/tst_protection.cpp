@@ -234,6 +234,16 @@ private Q_SLOTS:
                  u"a:3306");
     }
 
+    void aMariaDbWithoutGtidCountsOnlyOnceItHasAppliedEverything()
+    {
+        const auto byCoordinates = [](qint64 applied) {
+            return lastCommit([applied](C &c) { useMariaDb(c), c.builder.find(u"a"_s).noGtid(2000, applied); })
+                .risk.rule;
+        };
+        QCOMPARE(byCoordinates(1000), u"no-gtid");
+        QCOMPARE(byCoordinates(2000), u"");
+    }
+
     void noRemedyDiscardsARelayLog()
     {
         const auto remedy = [](const Change &change) {

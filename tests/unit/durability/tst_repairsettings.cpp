@@ -290,6 +290,28 @@ private Q_SLOTS:
         QVERIFY(textOf(rejoin()).endsWith(u"has lost GTIDs that its replicas have"));
     }
 
+    void anIoThreadThatHasGivenUpIsRestartedUnlessAnOperatorStoppedIt()
+    {
+        const auto reconnects = [](ThreadState sqlThread, const QString &error) {
+            C c;
+            c.builder.find(u"a"_s).threads(ThreadState::Stopped, sqlThread).ioError(2003, error);
+            const FleetSnapshot fleet = snapshotOf(c.cluster());
+            return repairNeedOf(fleet, *fleet.find(a), c.policy).kind == RepairKind::Reconnect;
+        };
+        QVERIFY(reconnects(ThreadState::Running, u"This was attempt 10/10"_s));
+        QVERIFY(!reconnects(ThreadState::Running, u"This was attempt 3/10"_s));
+        QVERIFY(!reconnects(ThreadState::Stopped, u"This was attempt 10/10"_s));
+    }
+
+    void aDelayThatHasToWaitDoesNotHoldUpTheThreads()
+    {
+        C c;
+        c.builder.find(u"a"_s).threads(ThreadState::Stopped, ThreadState::Running);
+        QCOMPARE(planned(c.cluster(), a,
+                         {.master = m, .source = m, .startsIoThread = true, .delay = 60, .received = C::upTo(12)}),
+                 u"start-replication io");
+    }
+
     void noRepairIsNeededByAServerThatIsDownOrThatAJobRestarts()
     {
         C c;

@@ -209,6 +209,10 @@ private Q_SLOTS:
         };
         QCOMPARE(after([&](C &c) { loseRemote(c, DurabilityPolicy::Lossless); }), u"enable a: protected a b");
         QCOMPARE(after([&](C &c) { loseRemote(c, DurabilityPolicy::Strict); }), u"none");
+        QCOMPARE(after([&](C &c) {
+                     loseRemote(c, DurabilityPolicy::Lossless), c.server("m").observation.unacknowledgedSince = kNever;
+                 }),
+                 u"none");
     }
 
     void protectionEndsWithAnyDoubtAndReturnsInOrder()
@@ -259,6 +263,28 @@ private Q_SLOTS:
         };
         QCOMPARE(after(stall), u"look");
         QCOMPARE(after([&](C &c) { stall(c), c.builder.find(u"m"_s).mariaDb(u"0-1-10"_s); }), u"release");
+    }
+
+    void aMasterWithoutSemiSyncOrReplicasIsRecordedAsAlone()
+    {
+        QCOMPARE(after([](C &c) {
+                     c.drop("a"), c.drop("b"), c.instance("m").semiSync.masterEnabled = false;
+                     c.record.phase = DurabilityPhase::Unconfirmed;
+                 }),
+                 u"alone: alone a b");
+    }
+
+    void aReplicaThatLagsLeavesOnceABetterOneHasCaughtUp()
+    {
+        QCOMPARE(after([](C &c) { c.instance("b").lagSeconds = 100, c.instance("m").binlog.position = 2000; }),
+                 u"look");
+    }
+
+    void aConfirmationAccountsForEarlierCommitsWithoutAnAcknowledgement()
+    {
+        const DurabilityStep step = stepAfter(
+            [](C &c) { c.record.phase = DurabilityPhase::Alone, c.instance("m").commits.unacknowledged = 7; });
+        QCOMPARE(step.record->unacknowledgedCommits, 7);
     }
 
     void aChangeToStrictEndsThePhaseAlone()
