@@ -200,7 +200,9 @@ private:
         // A name server that hangs must not hold up a failover, so it is waited for only while no address is known.
         const bool isNew = last.holds.hasExpired() && !last.running.valid();
         if (isNew)
-            last.running = std::async(std::launch::async, [host] { return QHostInfo::fromName(host).addresses(); });
+            last.running = std::async(std::launch::async, [host, resolve = m_options.resolve] {
+                return resolve ? resolve(host) : QHostInfo::fromName(host).addresses();
+            });
         const bool hasAddress = !last.addresses.isEmpty() || !entry.ipv4.isEmpty() || !entry.ipv6.isEmpty();
         if (last.running.valid()
             && (!hasAddress || last.running.wait_for(isNew ? 100ms : 0ms) == std::future_status::ready)) {

@@ -3,7 +3,6 @@
 #include "server/publishing/haproxyreaders.h"
 
 #include "server/publishing/haproxytraffic.h"
-#include "server/publishing/hostlookups.h"
 
 #include <QDeadlineTimer>
 
@@ -16,10 +15,12 @@ namespace {
 class HaProxyReaders final : public Destination
 {
 public:
-    HaProxyReaders(const HaProxyAddress &socket, QMap<QString, QString> backends, Duration drainTime)
+    HaProxyReaders(const HaProxyAddress &socket, QMap<QString, QString> backends, Duration drainTime,
+                   HostLookups::Resolve resolve)
         : m_socket(socket)
         , m_backends(std::move(backends))
         , m_drainTime(drainTime)
+        , m_lookups(std::move(resolve))
     {
     }
 
@@ -178,10 +179,10 @@ private:
 } // namespace
 
 DestinationSpec haProxyReadersDestination(const HaProxyAddress &socket, const QMap<QString, QString> &backends,
-                                          Duration drainTime)
+                                          Duration drainTime, const HostLookups::Resolve &resolve)
 {
     DestinationSpec spec{u"HAProxy (readers) at "_s + socket.toString(), 1s,
-                         [=] { return std::make_unique<HaProxyReaders>(socket, backends, drainTime); }};
+                         [=] { return std::make_unique<HaProxyReaders>(socket, backends, drainTime, resolve); }};
     spec.usesNames = true;
     spec.host = socket.node;
     spec.readerNames = backends.keys();
