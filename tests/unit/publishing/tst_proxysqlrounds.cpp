@@ -1,0 +1,179 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/loglines.h"
+#include "tests/support/testmain.h"
+#include "tests/support/timejumps.h"
+#include "tests/unit/publishing/memoryproxysql.h"
+#include "tests/unit/publishing/outcomes.h"
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+/// What one node does to ProxySQL from one delivery to the next, and what it reports.
+class TstProxySqlRounds : public QObject
+{
+    Q_OBJECT
+
+    using Proxy = MemoryProxySql;
+    static InstanceKey db(const char *host) { return {QString::fromLatin1(host), 3306}; }
+    static PublishedMaster shop(const char *master, const QList<InstanceKey> &readers = {})
+    {
+        PublishedMaster entry{u"shop"_s, db(master)};
+        entry.masterNames = {entry.master};
+        entry.memberNames = {db("a"), db("b"), db("c")};
+        entry.readers = readers;
+        return entry;
+    }
+    /// The rows at runtime after the delivery, or the error.
+    static QString after(Proxy &proxy, Destination &node, const PublishedMaster &entry)
+    {
+        const Status done = node.deliver({}, entry);
+        return done.ok() ? proxy.rows(u"runtime_"_s, u"hostgroup_id || hostname || replace(status, 'ONLINE', '')"_s)
+                         : done.error().message;
+    }
+
+private Q_SLOTS:
+    void aClusterWithoutAHostgroupIsNeitherChangedNorReported()
+    {
+        PublishedMaster blog{u"blog"_s, db("x")};
+        for (const int singleHostgroup : {0, 10}) {
+            Proxy proxy(u"(10, 'a')"_s);
+            proxy.options = {{}, {}, {}, {}, singleHostgroup};
+            const auto node = proxy.open();
+            QCOMPARE(after(proxy, *node, blog), u"10a"_s);
+            QCOMPARE(troubleIn(node->checkRoute({}, blog)) + troubleIn(node->checkTraffic(blog)), QString());
+            QVERIFY(!node->settings(blog).value());
+            QCOMPARE(proxy.statements.isEmpty(), singleHostgroup == 0);
+        }
+    }
+
+    void aRecheckOnlyReadsAndSharesItsReadingForAMoment()
+    {
+        BATON_NEEDS_TIME_JUMPS();
+        Proxy proxy(u"(10, 'a')"_s);
+        const auto node = proxy.open();
+        QCOMPARE(after(proxy, *node, shop("b")), u"10b"_s);
+        QVERIFY(node->checkTraffic(shop("b")).ok());
+        proxy.statements.clear();
+        QCOMPARE(after(proxy, *node, shop("b")), u"10b"_s);
+        QVERIFY(node->checkTraffic(shop("b")).ok());
+        QCOMPARE(proxy.statements, QStringList());
+        proxy.run(u"UPDATE runtime_mysql_servers SET hostname = 'a'"_s);
+        VirtualTime::pass(1s);
+        QCOMPARE(after(proxy, *node, shop("b")), u"10b"_s);
+    }
+
+    void aChangeThatDoesNotLastIsReportedWithItsLikelyCause()
+    {
+        for (const bool isMonitored : {false, true}) {
+            Proxy proxy(u"(10, 'a'), (20, 'b')"_s);
+            proxy.run(u"INSERT INTO mysql_replication_hostgroups VALUES (30, 40)"_s);
+            if (isMonitored)
+                proxy.startMonitor();
+            proxy.afterLoad = [&proxy] {
+                proxy.run(u"UPDATE runtime_mysql_servers SET hostname = 'a' WHERE hostgroup_id = 10"_s);
+            };
+            QCOMPARE(proxy.deliver(shop("b")).section(u';', 0, 0),
+                     isMonitored ? u"its monitor does not keep b:3306 as the only writer of hostgroup 10"_s
+                                 : u"hostgroup 10 does not keep the change for b:3306"_s);
+        }
+    }
+
+    void aRefusedLoadIsReportedAndLeavesPendingEditsAsTheyWere()
+    {
+        Proxy proxy(u"(10, 'a'), (30, 'x')"_s);
+        proxy.run(u"UPDATE mysql_servers SET hostname = 'y' WHERE hostgroup_id = 30"_s);
+        proxy.refused = u"LOAD"_s;
+        QCOMPARE(proxy.deliver(shop("b")), u"refused"_s);
+        QCOMPARE(proxy.rows({}), u"10b 30y"_s);
+    }
+
+    void anEditThatCannotBePutBackBlocksNoLaterFailover()
+    {
+        Proxy proxy(u"(10, 'a')"_s);
+        proxy.run(u"INSERT INTO mysql_servers (hostgroup_id, hostname) VALUES (30, 'y')"_s);
+        proxy.refused = u"REPLACE INTO mysql_servers (comment, hostgroup_id, hostname, port, status, use_ssl, weight) "
+                        "VALUES ('', 30"_s;
+        const auto node = proxy.open();
+        QCOMPARE(after(proxy, *node, shop("b")), u"refused"_s);
+        QCOMPARE(after(proxy, *node, shop("c")), u"10c"_s);
+    }
+
+    void aPairOfTheMonitorIsNotUsedTheWrongWayRound()
+    {
+        Proxy proxy(u"(10, 'a'), (20, 'b')"_s);
+        proxy.startMonitor();
+        proxy.options.writerHostgroups = {{u"shop"_s, 20}};
+        QVERIFY(proxy.deliver(shop("a")).startsWith(u"hostgroup 20 is for readers in mysql_replication_hostgroups"));
+        proxy.options.writerHostgroups = {{u"shop"_s, 30}};
+        proxy.options.readerHostgroups = {{u"shop"_s, 10}};
+        QVERIFY(proxy.deliver(shop("a")).startsWith(u"hostgroup 10 is for writers in mysql_replication_hostgroups"));
+        QCOMPARE(proxy.loads, 0);
+    }
+
+    void aWriterThatIsShunnedWhileItIsDownIsNoFaultOfTheProxy()
+    {
+        Proxy proxy(u"(10, 'a')"_s);
+        proxy.run(u"UPDATE runtime_mysql_servers SET status = 'SHUNNED'"_s);
+        PublishedMaster entry = shop("a");
+        entry.isMasterUnavailable = true;
+        QCOMPARE(proxy.trouble(entry), QString());
+    }
+
+    void aFormerReaderWithPinnedSessionsIsRemovedAfterItsTime()
+    {
+        BATON_NEEDS_TIME_JUMPS();
+        Proxy proxy(u"(10, 'a'), (20, 'a'), (20, 'b'), (20, 'c')"_s);
+        proxy.options.readerHostgroups = {{u"shop"_s, 20}};
+        proxy.run(u"INSERT INTO stats_mysql_connection_pool VALUES (20, 'c', 3306, 1, 0, 0, 0), "
+                  "(20, 'b', 3306, 1, 0, 0, 0)"_s);
+        const auto node = proxy.open();
+        QCOMPARE(after(proxy, *node, shop("a", {db("b"), db("c")})), u"10a 20aOFFLINE_SOFT 20b 20c"_s);
+        VirtualTime::pass(1min);
+        for (int round = 0; round < 2; ++round) {
+            QCOMPARE(after(proxy, *node, shop("a", {db("b")})), u"10a 20aOFFLINE_SOFT 20b 20cOFFLINE_SOFT"_s);
+            VirtualTime::pass(3s);
+        }
+        QCOMPARE(after(proxy, *node, shop("a", {db("b")})), u"10a 20aOFFLINE_SOFT 20b"_s);
+        QCOMPARE(proxy.rows({}, u"hostname || status"_s), u"aOFFLINE_SOFT aONLINE bONLINE cOFFLINE_HARD"_s);
+    }
+
+    void aNewReaderGetsTheSettingsOfAnotherOneAndAWeight()
+    {
+        for (const int weight : {0, 7}) {
+            Proxy proxy(u"(10, 'a'), (20, 'b')"_s, u"weight = %1, comment = 'b' WHERE hostname = 'b'"_s.arg(weight));
+            proxy.options.readerHostgroups = {{u"shop"_s, 20}};
+            QCOMPARE(proxy.deliver(shop("a", {db("c")}), u"hostname || weight || comment"_s),
+                     u"a1 b%1b c%2"_s.arg(weight).arg(std::max(1, weight)));
+        }
+    }
+
+    void theReadersStayWhileTheMasterIsInDoubt()
+    {
+        for (const auto doubt : {&PublishedMaster::isWithdrawn, &PublishedMaster::onlyRestores}) {
+            Proxy proxy(u"(10, 'a'), (20, 'b')"_s);
+            proxy.options.readerHostgroups = {{u"shop"_s, 20}};
+            PublishedMaster entry = shop("a", {db("c")});
+            entry.*doubt = true;
+            QVERIFY(after(proxy, *proxy.open(), entry).endsWith(u"20b"));
+        }
+    }
+
+    void aSwitchoverCountsUsedConnectionsAndAsksForTheirClientsOnlyIfNeeded()
+    {
+        Proxy proxy(u"(10, 'a')"_s);
+        proxy.run(u"INSERT INTO stats_mysql_connection_pool VALUES (10, 'a', 3306, 2, 0, 0, 0), "
+                  "(20, 'b', 3306, 5, 0, 0, 0)"_s);
+        proxy.run(u"CREATE TABLE stats_mysql_processlist AS SELECT 'app' user, 'web' cli_host, 7 cli_port, "
+                  "'proxy' l_srv_host, 8 l_srv_port, 5000 time_ms, 10 hostgroup, 'a' srv_host"_s);
+        for (const bool withDetails : {false, true}) {
+            const QList<ProxySession> open = proxy.open()->sessions(shop("a"), withDetails).valueOr({});
+            QCOMPARE(open.size(), 2);
+            QCOMPARE(open.first().client, withDetails ? u"app@web:7"_s : QString());
+        }
+    }
+};
+
+BATON_TEST_IN_VIRTUAL_TIME(TstProxySqlRounds)
+#include "tst_proxysqlrounds.moc"
