@@ -145,6 +145,39 @@ private Q_SLOTS:
         QCOMPARE(servers.verdict(u"r"_s), u"stays"_s);
     }
 
+    void aPredecessorThatWasNotProbedSinceTheEntryIsNotTakenForDead()
+    {
+        Apart servers;
+        servers.formerNames << u"old:3306"_s;
+        servers.successor.server().observation.lastComplete = at(5s);
+        servers.old.fails();
+        QCOMPARE(servers.verdict(u"old"_s, at(2s)), u"stays"_s);
+        servers.old.server().observation.contact = Contact::Never;
+        QCOMPARE(servers.verdict(), u"stays"_s);
+    }
+
+    void aMasterThatHasTakenOverAgainIsAWriter()
+    {
+        Apart servers;
+        servers.formerNames << u"new:3306"_s;
+        QCOMPARE(servers.verdict({}), u"new"_s);
+    }
+
+    void anEntryWithAnotherNameOfTheMasterGetsItsOwn()
+    {
+        FleetSnapshot fleet = Apart().fleet();
+        fleet.addresses.insert(keyOf(u"10.0.0.2"_s), keyOf(u"new"_s));
+        QCOMPARE(WriterClaims(fleet).judge(*fleet.clusterOf(keyOf(u"new"_s)), keyOf(u"10.0.0.2"_s), at(0s)).writer,
+                 keyOf(u"new"_s));
+    }
+
+    void anAliasMustFitAllStores()
+    {
+        QVERIFY(checkFitsAllStores(u"eu/shop"_s).ok());
+        for (const QString &alias : {u"shop/port"_s, u"x/../shop"_s, u"shop\t"_s, u"shop\U0001F600"_s})
+            QVERIFY2(!checkFitsAllStores(alias).ok(), qPrintable(alias));
+    }
+
     void generationsGrowWhateverTheClockSays()
     {
         QCOMPARE(nextGeneration(0, Wall(5s)), 5000);

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/publishing/readers.h"
+#include "model/topology/replicationfilters.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/testmain.h"
 
@@ -97,6 +98,40 @@ private Q_SLOTS:
         shop.b.server().observation.contact = Contact::Never;
         QCOMPARE(shop.after(15), u"b"_s);
         QCOMPARE(shop.after(1), u"ab"_s);
+    }
+
+    void aReplicaWithFiltersAndThoseBelowItAreReadersOnlyByTag()
+    {
+        Shop shop;
+        Server &below = shop.servers.replica(u"c"_s, u"b"_s).server();
+        shop.b.server().instance.replication.hasFilters = true;
+        shop.b.server().instance.replication.filters = u"Replicate_Do_DB=shop"_s;
+        QCOMPARE(shop.after(1), u"a"_s);
+        below.marks.tags.insert(kFilteredReaderTag.toString(), {});
+        QCOMPARE(shop.after(1), u"ac"_s);
+    }
+
+    void aReaderStaysWhileAFailoverHasItOutsideTheCluster()
+    {
+        Shop shop;
+        shop.after(1);
+        Cluster rest = shop.servers.cluster();
+        const ServerPtr outside = rest.servers.takeFirst();
+        FleetSnapshot fleet = snapshotOf(rest);
+        fleet.servers.insert(outside->key(), outside);
+        QCOMPARE(shop.choice.choose(fleet, keyOf(u"m"_s), shop.readers, shop.rules, shop.now), shop.readers);
+    }
+
+    void theReadersStayWhileTheMasterIsNotProbedOrAllAreDown()
+    {
+        Shop shop;
+        shop.m.server().observation.contact = Contact::Never;
+        QCOMPARE(shop.after(1), QString());
+        shop.m.fails();
+        QCOMPARE(shop.after(1), u"ab"_s);
+        shop.a.fails();
+        shop.b.fails();
+        QCOMPARE(shop.after(30), u"ab"_s);
     }
 
     void thereIsAlwaysAReader()

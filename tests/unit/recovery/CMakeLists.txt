@@ -18,4 +18,6 @@ baton_add_test(unit/recovery
     tst_recoveryrecord.cpp
     tst_replacements.cpp tst_resumedplans.cpp tst_returningmasters.cpp
     tst_traffichold.cpp
+    tst_pooledsessions.cpp
+  ALONE tst_pooledsessions.cpp
   LINK baton_recovery baton_memoryfleet)
