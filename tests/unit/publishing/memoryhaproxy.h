@@ -178,11 +178,14 @@ private:
     }
     QString stats(const QString &section) const
     {
-        QString csv = u"# pxname,svname,type,status,weight,econ,bout\n%1,FRONTEND,0,%2,,,0\n"_s.arg(section, frontend);
+        QString csv = u"# pxname,svname,type,status,weight,econ,addr\n%1,FRONTEND,0,%2\n%1,BACKEND,1,UP,1\n"_s.arg(
+            section, frontend);
         for (const auto &[title, server] : current.servers.asKeyValueRange()) {
-            if (title.section(u'/', 0, 0) == section)
-                csv += u"%1,%2,2,%3,1,%4,0\n"_s.arg(section, title.section(u'/', 1), server.health)
-                           .arg(server.failedConnections);
+            const QString backend = title.section(u'/', 0, 0);
+            if (section == backend || section == u"-1")
+                csv +=
+                    u"%1,%2,2,%3,1,%4,%5\n"_s.arg(backend, title.section(u'/', 1), server.health,
+                                                  QString::number(server.failedConnections), server.address.toString());
         }
         return csv;
     }

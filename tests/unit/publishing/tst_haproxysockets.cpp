@@ -125,6 +125,36 @@ class TstHaProxySockets : public QObject
         const Result<QString> output = socket.ask(line);
         return output.ok() ? *output : (isAway(output.error()) ? u"down: "_s : QString()) + output.error().message;
     }
+
+    /// The master's host is `reader`, and the reader's is `db2`.
+    struct Agent {
+        const StillTime time;
+        HaProxyAgent agent{3306, only(u"reader"_s), only(u"db2"_s)};
+        const Status listens = agent.listen(u"127.0.0.1:0"_s);
+
+        static HaProxyAgent::HasRole only(const QString &host)
+        {
+            return [host](const QString &, const InstanceKey &key) { return std::optional(key.host == host); };
+        }
+        std::unique_ptr<QTcpSocket> send(const QByteArray &line) const
+        {
+            auto check = std::make_unique<QTcpSocket>();
+            check->connectToHost(QHostAddress::LocalHost, agent.port());
+            check->waitForConnected();
+            check->write(line);
+            return check;
+        }
+    };
+    /// Waits until the agent has closed the connection.
+    static QByteArray responseTo(QTcpSocket &check)
+    {
+        QEventLoop loop;
+        connect(&check, &QTcpSocket::disconnected, &loop, &QEventLoop::quit);
+        if (check.state() == QAbstractSocket::ConnectedState)
+            loop.exec();
+        return check.readAll();
+    }
+
     const QString m_echoed = u"show info; quit"_s, m_nodeIsDown = u"down: the Baton node on that host: "_s;
 
 private Q_SLOTS:
@@ -233,24 +263,29 @@ private Q_SLOTS:
         QVERIFY(unlistedProxies(u"shop"_s, raftWith(u"proxy:9999"_s), members).isEmpty());
     }
 
-    void anAgentCheckCanAskForAReaderAndIsClosedAfterTheResponse()
+    void anAgentCheckCanAskForAReader()
     {
-        const StillTime time;
-        const auto only = [](const QString &host) {
-            return [host](const QString &, const InstanceKey &key) { return std::optional(key.host == host); };
-        };
-        HaProxyAgent agent(3306, only(u"reader"_s), only(u"db2"_s));
-        QVERIFY(agent.listen(u"127.0.0.1:0"_s).ok());
-        for (const auto &[sent, response] :
-             {std::pair("shop db2:3306 reader\n", "up\n"), std::pair("shop db1:3306 reader\n", "down #not a reader\n"),
-              std::pair("shop reader\n", "up\n")}) {
-            QTcpSocket check;
-            check.connectToHost(QHostAddress::LocalHost, agent.port());
-            check.write(sent);
-            QEventLoop loop;
-            connect(&check, &QTcpSocket::errorOccurred, &loop, &QEventLoop::quit);
-            loop.exec();
-            QCOMPARE(check.readAll(), QByteArray(response));
+        const Agent agent;
+        QCOMPARE(responseTo(*agent.send("shop db2:3306 reader\n")), "up\n");
+        QCOMPARE(responseTo(*agent.send("shop db1:3306 reader\n")), "down #not a reader\n");
+        QCOMPARE(responseTo(*agent.send("shop reader\n")), "up\n");
+    }
+
+    void agentChecksThatHaveEndedDoNotCountAgainstTheLimit()
+    {
+        const Agent agent;
+        for (int check = 0; check < 520; ++check)
+            QCOMPARE(responseTo(*agent.send("shop reader\n")), "up\n");
+    }
+
+    void anAgentCheckThatIsSilentOrTooLongIsClosedWithoutAResponse()
+    {
+        const Agent agent;
+        for (const QByteArray &line : {QByteArray(), QByteArray(1000, 'x').append('\n')}) {
+            const auto check = agent.send(line);
+            QCOMPARE(responseTo(*agent.send("shop reader\n")), "up\n"); // so the earlier one has been accepted
+            StillTime::pass(3s);
+            QCOMPARE(responseTo(*check), "");
         }
     }
 };

@@ -19,7 +19,8 @@ class TstHaProxyWriter : public QObject
     /// `shop/master` leads to 10.0.0.1, and has the session `a`.
     struct Site : MemoryHaProxy {
         const QString writer = u"shop/master"_s;
-        HaProxyOptions options{address(), {{u"shop"_s, writer}}, true};
+        HaProxyOptions options{
+            address(), {{u"shop"_s, writer}}, true, [](const QString &) { return QList<QHostAddress>(); }};
         PublishedMaster entry{u"shop"_s, dbAt(1)};
         std::unique_ptr<Destination> opened;
 
@@ -217,6 +218,7 @@ private Q_SLOTS:
         BATON_NEEDS_TIME_JUMPS();
         Site site;
         site.ports = {{u"shop"_s, 3306}, {u"blog"_s, 3307}, {u"wiki"_s, 3307}};
+        site.current.servers[u"blog/master"_s].address = dbAt(9);
         for (int check = 0; check < 5; ++check) {
             QCOMPARE(site.trouble(), QString());
             ++site.uptime;

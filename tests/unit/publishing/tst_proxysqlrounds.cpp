@@ -173,6 +173,105 @@ private Q_SLOTS:
             QCOMPARE(open.first().client, withDetails ? u"app@web:7"_s : QString());
         }
     }
+
+    void onlyTheChangedRowsAreWrittenAndADeletedOneDoesNotReturn()
+    {
+        Proxy proxy(u"(10, 'a'), (30, 'x')"_s);
+        proxy.run(
+            u"INSERT INTO runtime_mysql_servers (hostgroup_id, hostname, status) VALUES (30, 'y', 'OFFLINE_HARD')"_s);
+        QCOMPARE(proxy.deliver(shop("b")), u"10b 30x"_s);
+        QCOMPARE(proxy.rows(u"disk_"_s), u"10b 30x"_s);
+        QCOMPARE(proxy.statements.filter(u"REPLACE"_s).size(), 1);
+    }
+
+    void aMasterThatIsMissingOnlyAtRuntimeIsLoadedAgain()
+    {
+        Proxy proxy(u"(10, 'a')"_s);
+        proxy.copyTo(u"disk_"_s);
+        proxy.run(u"DELETE FROM runtime_mysql_servers"_s);
+        QCOMPARE(proxy.deliver(shop("a")), u"10a"_s);
+    }
+
+    void aRestartOfTheProxyDoesNotBringAHoldBack()
+    {
+        Proxy proxy(u"(10, 'a')"_s);
+        proxy.copyTo(u"disk_"_s);
+        PublishedMaster held = shop("a");
+        held.isHeld = true;
+        QCOMPARE(proxy.deliver(held, u"status"_s), u"OFFLINE_SOFT"_s);
+        QCOMPARE(proxy.rows(u"disk_"_s, u"status"_s), u"ONLINE"_s);
+    }
+
+    void aRollbackDoesNotRestoreTheMasterOfAnotherCluster()
+    {
+        Proxy proxy(u"(10, 'a'), (30, 'x')"_s);
+        proxy.options.writerHostgroups.insert(u"blog"_s, 30);
+        PublishedMaster blog{u"blog"_s, db("x")}, restored = shop("a");
+        blog.isWithdrawn = restored.onlyRestores = true;
+        QCOMPARE(proxy.deliver(blog), u"10a"_s);
+        QCOMPARE(proxy.deliver(restored), u"10a"_s);
+    }
+
+    void anOfflineStandbyComesOnlineAsTheMasterAndOnlyANewMasterLeavesTheReaders()
+    {
+        for (const auto &[master, rows] : {std::pair("a", u"10a 20a 20b"_s), std::pair("b", u"10b 20a"_s)}) {
+            Proxy proxy(u"(10, 'a'), (10, 'b'), (20, 'a'), (20, 'b')"_s,
+                        u"status = 'OFFLINE_SOFT' WHERE hostgroup_id = 10 AND hostname = 'b'"_s);
+            proxy.options = {{}, {}, {}, {}, 10, 20};
+            QCOMPARE(after(proxy, *proxy.open(), shop(master)), rows);
+        }
+    }
+
+    void besideTheMonitorAnOldMasterGetsReadsOnlyIfItWasHeld()
+    {
+        for (const bool wasHeld : {false, true}) {
+            Proxy proxy(u"(10, 'a'), (20, 'b')"_s);
+            proxy.startMonitor();
+            PublishedMaster before = shop("a");
+            before.isHeld = wasHeld;
+            proxy.deliver(before);
+            QCOMPARE(after(proxy, *proxy.open(), shop("b")), wasHeld ? u"10b 20a 20b"_s : u"10b 20aOFFLINE_SOFT 20b"_s);
+        }
+    }
+
+    void theReaderRowOfAReplacedMasterKeepsItsWeightAndNotesItsFormerStatus()
+    {
+        Proxy proxy(u"(10, 'a'), (20, 'a'), (20, 'b')"_s, u"weight = 7 WHERE hostgroup_id = 20"_s);
+        proxy.startMonitor();
+        PublishedMaster entry = shop("b");
+        entry.replacedNames = {db("a")};
+        QCOMPARE(proxy.deliver(entry), u"10b 20b"_s);
+        QCOMPARE(proxy.rows({}, u"hostname || weight || comment"_s),
+                 u"a7[Baton failover: was ONLINE, weight 7, writers 10] b1 b7"_s);
+    }
+
+    void foreignRowsAreNoSignOfSwappedKeys()
+    {
+        QCOMPARE(Proxy(u"(10, 'a'), (10, 'x'), (30, 'y')"_s).deliver(shop("b")), u"10b 10x 30y"_s);
+    }
+
+    void aServerThatWasForgottenIsStillTheClustersOwn()
+    {
+        Proxy proxy(u"(10, 'a')"_s);
+        const auto node = proxy.open();
+        QCOMPARE(after(proxy, *node, shop("a")), u"10a"_s);
+        PublishedMaster entry = shop("b");
+        entry.memberNames.remove(db("a"));
+        QCOMPARE(after(proxy, *node, entry), u"10b"_s);
+    }
+
+    void namesAreResolvedBeforeAFailoverNeedsThem()
+    {
+        std::atomic<bool> isResolved = false;
+        Proxy proxy(u"(10, 'a'), (20, 'b.dns')"_s);
+        proxy.resolve = [&isResolved](const QString &host) {
+            isResolved = isResolved || host == u"b.dns";
+            return QStringList();
+        };
+        const auto node = proxy.open();
+        QVERIFY(node->checkRoute({}, shop("a")).ok());
+        QTRY_VERIFY(isResolved);
+    }
 };
 
 BATON_TEST_IN_VIRTUAL_TIME(TstProxySqlRounds)
