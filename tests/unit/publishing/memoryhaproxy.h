@@ -6,8 +6,6 @@
 
 namespace baton::test {
 
-using namespace Qt::StringLiterals;
-
 /// HAProxy's runtime API, with baton.lua. It refuses a command that a raft node would not pass on.
 class MemoryHaProxy
 {
@@ -16,7 +14,7 @@ public:
     struct Server {
         InstanceKey address;
         int state = kReady;
-        QString health = u"no check"_s;
+        QString health = QStringLiteral("no check");
         int failedConnections = 0;
     };
     struct Session {
@@ -37,7 +35,7 @@ public:
     Worker current;
     QList<Worker> old;
     bool hasMasterSocket = true, hasScript = true, canSave = true, isDown = false;
-    QString level = u"admin"_s, frontend = u"OPEN"_s;
+    QString level = QStringLiteral("admin"), frontend = QStringLiteral("OPEN");
     QMap<QString, int> ports; ///< by section
     int pid = 50, uptime = 10;
     QMap<QString, QString> saved; ///< what a restarted process would find, by `backend/server`
@@ -46,7 +44,7 @@ public:
 
     HaProxyAddress address()
     {
-        return {u"/run/master"_s, {}, [this] { return std::bind_front(&MemoryHaProxy::ask, this); }};
+        return {QStringLiteral("/run/master"), {}, [this] { return std::bind_front(&MemoryHaProxy::ask, this); }};
     }
     /// The old process keeps the sessions.
     void reload()
@@ -71,22 +69,22 @@ private:
     Result<QString> ask(const QString &line)
     {
         if (isDown)
-            return Error{ErrorCode::Unreachable, u"down"_s};
-        if (!isRelayedCommand(line, {u"shop"_s, u"shop_readers"_s}))
-            return Error{ErrorCode::Refused, u"not relayed: "_s + line};
+            return Error{ErrorCode::Unreachable, QStringLiteral("down")};
+        if (!isRelayedCommand(line, {QStringLiteral("shop"), QStringLiteral("shop_readers")}))
+            return Error{ErrorCode::Refused, QStringLiteral("not relayed: ") + line};
         QString output;
-        for (const QString &whole : line.split(u"; "_s)) {
+        for (const QString &whole : line.split(QStringLiteral("; "))) {
             const bool hasPrefix = whole.startsWith(u'@');
             const QString command = whole.section(u' ', hasPrefix ? 1 : 0);
             Worker &worker =
                 whole.startsWith(u"@!") ? old[whole.section(u' ', 0, 0).mid(2).toInt() - kFirstOldPid] : current;
             if (worker.hangs)
-                return Error{ErrorCode::Timeout, u"hangs"_s};
+                return Error{ErrorCode::Timeout, QStringLiteral("hangs")};
             commands << command;
             if (command == u"show proc" && hasMasterSocket)
                 output += processes();
             else
-                output += hasPrefix == hasMasterSocket ? run(worker, command) : u"Unknown command\n"_s;
+                output += hasPrefix == hasMasterSocket ? run(worker, command) : QStringLiteral("Unknown command\n");
             afterCommand();
         }
         return output.trimmed();
@@ -94,10 +92,11 @@ private:
     QString processes() const
     {
         QString table =
-            u"#<PID>  <type>  <reloads>\n9  master  0\n# workers\n%1  worker  0\n# old workers\n"_s.arg(pid);
+            QStringLiteral("#<PID>  <type>  <reloads>\n9  master  0\n# workers\n%1  worker  0\n# old workers\n")
+                .arg(pid);
         for (qsizetype index = 0; index < old.size(); ++index)
-            table += u"%1  worker  1\n"_s.arg(kFirstOldPid + index);
-        return table + u"# programs\n"_s;
+            table += QStringLiteral("%1  worker  1\n").arg(kFirstOldPid + index);
+        return table + QStringLiteral("# programs\n");
     }
     QString run(Worker &worker, const QString &command)
     {
@@ -105,13 +104,13 @@ private:
         if (words.first() == u"show")
             return show(worker, words);
         if (words.first() == u"baton-save")
-            return hasScript ? save(words.value(1)) : u"Unknown command\n"_s;
+            return hasScript ? save(words.value(1)) : QStringLiteral("Unknown command\n");
         if (level != u"admin")
-            return u"Permission denied\n"_s;
+            return QStringLiteral("Permission denied\n");
         if (words.at(1) == u"session") {
             worker.sessions.remove(words.at(2).mid(2));
         } else if (&worker != &current) {
-            return u"Proxy is disabled.\n"_s;
+            return QStringLiteral("Proxy is disabled.\n");
         } else if (words.at(1) == u"sessions") {
             worker.sessions.removeIf([&words](const auto &one) { return one.value().server == words.at(3); });
         } else if (words.at(3) == u"addr") {
@@ -124,14 +123,14 @@ private:
     QString save(const QString &name)
     {
         if (!canSave)
-            return u"not saved in /state: Read-only file system\n"_s;
+            return QStringLiteral("not saved in /state: Read-only file system\n");
         for (const auto &[title, server] : current.servers.asKeyValueRange()) {
             if (title == name && server.address.port != 1)
                 saved.insert(title, server.address.toString());
             else if (title.section(u'/', 0, 0) == name)
-                saved.insert(title, server.state == kDrain ? u"drain"_s : u"ready"_s);
+                saved.insert(title, server.state == kDrain ? QStringLiteral("drain") : QStringLiteral("ready"));
         }
-        return u"saved\n"_s;
+        return QStringLiteral("saved\n");
     }
     QString show(const Worker &worker, const QStringList &words) const
     {
@@ -145,12 +144,12 @@ private:
         if (topic == u"cli")
             return level;
         if (topic == u"info")
-            return u"Name: HAProxy\nPid: %1\nUptime_sec: %2\n"_s.arg(pid).arg(uptime);
+            return QStringLiteral("Name: HAProxy\nPid: %1\nUptime_sec: %2\n").arg(pid).arg(uptime);
         if (topic != u"fd")
-            return u"Unknown command\n"_s;
+            return QStringLiteral("Unknown command\n");
         QString descriptors;
         for (const auto &[section, port] : ports.asKeyValueRange())
-            descriptors += u" 5 : l.st=RDY fe=%1 fam=ipv4 lport=%2\n"_s.arg(section).arg(port);
+            descriptors += QStringLiteral(" 5 : l.st=RDY fe=%1 fam=ipv4 lport=%2\n").arg(section).arg(port);
         return descriptors;
     }
     static QString states(const Worker &worker, const QString &backend)
@@ -158,18 +157,19 @@ private:
         QString rows;
         for (const auto &[title, server] : worker.servers.asKeyValueRange()) {
             if (title.section(u'/', 0, 0) == backend)
-                rows += u"%1 %2 %3 %4 %5\n"_s.arg(backend, title.section(u'/', 1), server.address.host)
+                rows += QStringLiteral("%1 %2 %3 %4 %5\n")
+                            .arg(backend, title.section(u'/', 1), server.address.host)
                             .arg(server.state)
                             .arg(server.address.port);
         }
-        return rows.isEmpty() ? u"Can't find backend.\n"_s
-                              : u"1\n# be_name srv_name srv_addr srv_admin_state srv_port\n"_s + rows;
+        return rows.isEmpty() ? QStringLiteral("Can't find backend.\n")
+                              : QStringLiteral("1\n# be_name srv_name srv_addr srv_admin_state srv_port\n") + rows;
     }
     static QString listed(const Worker &worker, bool withDetails)
     {
         const QString pattern = withDetails
-            ? u"0x%1: proto=tcpv4 source=%1\n  backend=%2 (id=2)\n  server=%3 (id=1) addr=%4\n\n"_s
-            : u"0x%1: proto=tcpv4 fe=%2 be=%2 srv=%3 ts=00 src=%4\n"_s;
+            ? QStringLiteral("0x%1: proto=tcpv4 source=%1\n  backend=%2 (id=2)\n  server=%3 (id=1) addr=%4\n\n")
+            : QStringLiteral("0x%1: proto=tcpv4 fe=%2 be=%2 srv=%3 ts=00 src=%4\n");
         QString dump;
         for (const auto &[name, one] : worker.sessions.asKeyValueRange())
             dump +=
@@ -178,14 +178,15 @@ private:
     }
     QString stats(const QString &section) const
     {
-        QString csv = u"# pxname,svname,type,status,weight,econ,addr\n%1,FRONTEND,0,%2\n%1,BACKEND,1,UP,1\n"_s.arg(
-            section, frontend);
+        QString csv =
+            QStringLiteral("# pxname,svname,type,status,weight,econ,addr\n%1,FRONTEND,0,%2\n%1,BACKEND,1,UP,1\n")
+                .arg(section, frontend);
         for (const auto &[title, server] : current.servers.asKeyValueRange()) {
             const QString backend = title.section(u'/', 0, 0);
             if (section == backend || section == u"-1")
-                csv +=
-                    u"%1,%2,2,%3,1,%4,%5\n"_s.arg(backend, title.section(u'/', 1), server.health,
-                                                  QString::number(server.failedConnections), server.address.toString());
+                csv += QStringLiteral("%1,%2,2,%3,1,%4,%5\n")
+                           .arg(backend, title.section(u'/', 1), server.health,
+                                QString::number(server.failedConnections), server.address.toString());
         }
         return csv;
     }
@@ -194,7 +195,7 @@ private:
 /// The server 10.0.0.`number`.
 inline InstanceKey dbAt(int number, int port = 3306)
 {
-    return {u"10.0.0.%1"_s.arg(number), port};
+    return {QStringLiteral("10.0.0.%1").arg(number), port};
 }
 
 } // namespace baton::test

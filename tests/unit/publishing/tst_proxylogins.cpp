@@ -21,9 +21,9 @@ class TstProxyLogins : public QObject
     static ScriptedServer::Visit denial() { return {0, ScriptedServer::Then::Waits, true}; }
 
     /// Leads to these servers in turn, and then stays at the last one.
-    static ScriptedServer::Answers leadingTo(QByteArrayList servers)
+    static ScriptedServer::Answers leadingTo(QList<QByteArray> servers)
     {
-        return [servers](const QByteArray &statement) mutable {
+        return [servers = std::move(servers)](const QByteArray &statement) mutable {
             if (!statement.startsWith("SELECT"))
                 return ScriptedServer::Row();
             return ScriptedServer::Row{{"identity", servers.size() > 1 ? servers.takeFirst() : servers.first()}};
