@@ -16,6 +16,10 @@ void MemoryLife::beginPolicy(DurabilityPolicy policy)
     m_policy.durability.byFilter = {{u"*"_s, policy}};
     m_policy.recoverNonWriteableMaster = false;
     m_settings.postMasterFailoverProcesses = {u"announce"_s};
+    m_rules.isProtected = [this](const InstanceKey &key) {
+        const auto record = m_service ? m_service->plans.recordOf(key).valueOr({}).record.durability : std::nullopt;
+        return record && record->phase == DurabilityPhase::Protected;
+    };
     for (const QString &host : m_world.hosts) {
         m_world.servers.with(host, [](MemoryServer &server) {
             server.configured[u"read_only"_s] = u"ON"_s;

@@ -34,6 +34,11 @@ void RuleMonitor::seeServer(const MemoryServer &server)
             violations << u"Baton made %1 writable beside the master %2"_s.arg(host, *m_masters.cbegin());
         m_masters << host;
     }
+    const bool wasAwaiting = m_awaiting.remove(host);
+    if (isWritable && server.awaitsReplicas())
+        m_awaiting << host;
+    else if (isWritable && wasAwaiting && !hasRestarted && isProtected && isProtected(server.key))
+        violations << u"semi-sync went off on the writable %1, whose record says that it is protected"_s.arg(host);
     if (isWritable)
         m_writable << host;
     else

@@ -35,6 +35,8 @@ public:
     bool isFarSideFenced =
         false; ///< FenceMasterOnIsolation: a master behind a partition is read-only before it is replaced
     bool hasHookFailed = false; ///< and the job has not been resumed since
+    /// Whether the stored record of a server says that it is protected; empty without a policy.
+    std::function<bool(const InstanceKey &)> isProtected;
     QStringList violations;
 
 private:
@@ -54,6 +56,7 @@ private:
     MemorySite &m_site;
     QMap<Switch, Wall> m_switchedOn;
     QSet<QString> m_writable;
+    QSet<QString> m_awaiting; ///< writable, and their commits wait for a replica
     QSet<QString> m_masters; ///< made writable by Baton or from the start, and neither restarted nor hung since
     Counts m_counts;
     QHash<qint64, Ordered> m_jobs;
