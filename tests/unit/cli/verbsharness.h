@@ -127,24 +127,15 @@ public:
     {
         return QJsonDocument(QJsonArray{value}).toJson(QJsonDocument::Compact).mid(1).chopped(1);
     }
-    static QJsonValue parsed(const QByteArray &json)
-    {
-        return QJsonDocument::fromJson('[' + json + ']')[0];
-    }
+    static QJsonValue parsed(const QByteArray &json) { return QJsonDocument::fromJson('[' + json + ']')[0]; }
     static QJsonValue instance(const Server &server)
     {
         WireContext context;
         context.now = at(1s);
         return parsed(toJson(server, context));
     }
-    static QByteArray success(const QJsonValue &details)
-    {
-        return okResponse(QStringLiteral("Made."), bytes(details));
-    }
-    static QByteArray refusal(const char *message)
-    {
-        return errorResponse(QString::fromUtf8(message));
-    }
+    static QByteArray success(const QJsonValue &details) { return okResponse(QStringLiteral("Made."), bytes(details)); }
+    static QByteArray refusal(const char *message) { return errorResponse(QString::fromUtf8(message)); }
 
     /// An empty value unsets the variable.
     void set(const QByteArray &name, const QString &value)
@@ -190,10 +181,7 @@ public:
         return result;
     }
     /// While a verb runs: as when the reader of its pipe has ended.
-    void closeOutput()
-    {
-        m_out->setStatus(QTextStream::WriteFailed);
-    }
+    void closeOutput() { m_out->setStatus(QTextStream::WriteFailed); }
 
     /// The requests that change something, one on each line, without their random ids.
     QString changes() const

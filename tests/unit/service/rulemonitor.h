@@ -57,7 +57,7 @@ private:
     QMap<Switch, Wall> m_switchedOn;
     QSet<QString> m_writable;
     QSet<QString> m_awaiting; ///< writable, and their commits wait for a replica
-    QSet<QString> m_masters; ///< made writable by Baton or from the start, and neither restarted nor hung since
+    QSet<QString> m_masters;  ///< made writable by Baton or from the start, and neither restarted nor hung since
     Counts m_counts;
     QHash<qint64, Ordered> m_jobs;
 };
