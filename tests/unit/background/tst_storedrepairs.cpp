@@ -28,9 +28,9 @@ class TstStoredRepairs : public QObject
         QString tick(const Admit &admit = admitAll)
         {
             QStringList done;
-            const FleetPtr fleet = std::make_shared<const FleetSnapshot>(snapshotOf(cluster()));
+            FleetPtr fleet = std::make_shared<const FleetSnapshot>(snapshotOf(cluster()));
             Repairer::Parts parts = repairParts(
-                clock, [fleet] { return fleet; },
+                clock, [&fleet] { return fleet; },
                 [&](const ChangeOrder &order) { return done << order.command, result; });
             parts.reviewRepair = [&](const InstanceKey &) { return done << u"review"_s, isDue; };
             Repairer repairer(parts, policy);

@@ -227,7 +227,7 @@ private:
                                 QJsonObject{{QStringLiteral("hash"), QStringLiteral("h")},
                                             {QStringLiteral("summary"), QStringLiteral("Copy b to a.")},
                                             {QStringLiteral("deletesUnsaved"), deletesUnsaved}}}};
-        if (const QJsonValue found = lookUp(request); !found.isNull())
+        if (QJsonValue found = lookUp(request); !found.isNull())
             return found;
         if (request.startsWith(u"graceful-master-takeover-auto/")) {
             replicating << master;
