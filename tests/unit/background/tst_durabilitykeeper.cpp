@@ -4,6 +4,7 @@
 #include "server/mysql/dialect.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"
+#include "tests/support/timejumps.h"
 #include "tests/unit/background/keptcluster.h"
 
 using namespace baton;
@@ -65,6 +66,7 @@ class TstDurabilityKeeper : public QObject
     }
 
 private Q_SLOTS:
+    void initTestCase() { BATON_NEEDS_TIME_JUMPS(); }
     void initTestCase_data() { addFlavors(); }
 
     void aPolicyBeginsOnlyIfItIsConfiguredAndAdmitted()
@@ -536,7 +538,5 @@ private Q_SLOTS:
     }
 };
 
-#ifndef BATON_FINDS_RACES // it needs virtual time
 BATON_TEST(TstDurabilityKeeper)
-#endif
 #include "tst_durabilitykeeper.moc"

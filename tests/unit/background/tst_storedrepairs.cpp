@@ -5,6 +5,7 @@
 #include "tests/support/handclock.h"
 #include "tests/support/loglines.h"
 #include "tests/support/testmain.h"
+#include "tests/support/timejumps.h"
 #include "tests/support/virtualtime.h"
 #include "tests/unit/background/repairparts.h"
 #include "tests/unit/durability/protectedcluster.h"
@@ -46,6 +47,8 @@ class TstStoredRepairs : public QObject
     };
 
 private Q_SLOTS:
+    void initTestCase() { BATON_NEEDS_TIME_JUMPS(); }
+
     void itIsReviewedAlsoWhileItMayNotBeCarriedOut()
     {
         Site s;
@@ -69,7 +72,5 @@ private Q_SLOTS:
     }
 };
 
-#ifndef BATON_FINDS_RACES // it needs virtual time
 BATON_TEST_IN_VIRTUAL_TIME(TstStoredRepairs)
-#endif
 #include "tst_storedrepairs.moc"

@@ -4,6 +4,7 @@
 #include "model/jobs/job.h"
 #include "model/json/clusterjson.h"
 #include "model/planning/plan/plan.h"
+#include "tests/support/timejumps.h"
 #include "tests/unit/cli/verbsharness.h"
 
 using namespace baton;
@@ -140,6 +141,8 @@ class TstVerbsChanges : public QObject
     }
 
 private Q_SLOTS:
+    void initTestCase() { BATON_NEEDS_TIME_JUMPS(); }
+
     void aChangeIsSentOnlyWithConsent_data()
     {
         QTest::addColumn<QString>("change");
@@ -408,7 +411,5 @@ private Q_SLOTS:
     }
 };
 
-#ifndef BATON_FINDS_RACES // a verb has one thread, and would really wait
 BATON_TEST(TstVerbsChanges)
-#endif
 #include "tst_verbschanges.moc"

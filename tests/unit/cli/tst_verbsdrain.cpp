@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/drains/drainreport.h"
+#include "tests/support/timejumps.h"
 #include "tests/unit/cli/verbsharness.h"
 
 using namespace baton;
@@ -66,6 +67,8 @@ class TstVerbsDrain : public QObject
     };
 
 private Q_SLOTS:
+    void initTestCase() { BATON_NEEDS_TIME_JUMPS(); }
+
     void anOrderIsSentOnlyWithConsent_data()
     {
         QTest::addColumn<QString>("change");
@@ -180,7 +183,5 @@ private Q_SLOTS:
     }
 };
 
-#ifndef BATON_FINDS_RACES // a verb has one thread, and would really wait
 BATON_TEST(TstVerbsDrain)
-#endif
 #include "tst_verbsdrain.moc"

@@ -4,6 +4,7 @@
 #include "model/json/clusterjson.h"
 #include "model/text/quotedtext.h"
 #include "server/cli/verbs/service.h"
+#include "tests/support/timejumps.h"
 #include "tests/unit/cli/verbsharness.h"
 #include "tests/unit/config/configfiles.h"
 
@@ -52,6 +53,8 @@ class TstVerbsService : public QObject
     }
 
 private Q_SLOTS:
+    void initTestCase() { BATON_NEEDS_TIME_JUMPS(); }
+
     void theConfigurationGivesTheAddressAndTheLogin_data()
     {
         QTest::addColumn<QString>("keys");
@@ -255,7 +258,5 @@ private Q_SLOTS:
     }
 };
 
-#ifndef BATON_FINDS_RACES // a verb has one thread, and would really wait
 BATON_TEST(TstVerbsService)
-#endif
 #include "tst_verbsservice.moc"

@@ -4,6 +4,7 @@
 #include "model/jobs/job.h"
 #include "model/json/clusterjson.h"
 #include "server/usecases/json/recordjson.h"
+#include "tests/support/timejumps.h"
 #include "tests/unit/cli/verbsharness.h"
 
 using namespace baton;
@@ -109,6 +110,8 @@ class TstVerbsStatus : public QObject
     }
 
 private Q_SLOTS:
+    void initTestCase() { BATON_NEEDS_TIME_JUMPS(); }
+
     void theExitCodeIsZeroOnlyIfAllIsWell()
     {
         Clusters site;
@@ -279,7 +282,5 @@ Drain of host db4 by bob (disk): returning.
     }
 };
 
-#ifndef BATON_FINDS_RACES // a verb has one thread, and would really wait
 BATON_TEST(TstVerbsStatus)
-#endif
 #include "tst_verbsstatus.moc"
