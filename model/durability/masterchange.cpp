@@ -4,6 +4,7 @@
 
 #include "model/durability/lastcommit.h"
 #include "model/durability/upkeep.h"
+#include "model/planning/changes/rebuilding.h"
 #include "model/planning/repair/repairplan.h"
 
 namespace baton {
@@ -195,7 +196,7 @@ Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const Instanc
         return step.kind == StepKind::SetWriteable ? recordBeforeWrites(record, plan, target) : record;
     const bool isDirect = target.replication.master == master;
     const bool connects = connectsTo(master, plan, step);
-    if (record.successor.isValid() && isRepairPlan(plan)
+    if (record.successor.isValid() && (isRepairPlan(plan) || plan.order.command == kRebuildCommand)
         && (connects || (isDirect && step.kind == StepKind::StartReplication)))
         return Error{ErrorCode::Refused,
                      u"%1 has been replaced by %2"_s.arg(master.toString(), record.successor.toString())};

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/durability/runningplans.h"
 
+#include "model/planning/changes/rebuilding.h"
+
 namespace baton {
 
 namespace {
@@ -53,6 +55,22 @@ PlanActivity activityOf(const QList<RunningPlan> &plans, const InstanceKey &mast
         }
     }
     return activity;
+}
+
+QSet<InstanceKey> serversBeingCopied(const QList<RunningPlan> &plans)
+{
+    QSet<InstanceKey> copied;
+    for (const RunningPlan &running : plans) {
+        for (const Stage &stage : running.plan.stages) {
+            for (const Step &step : stage.steps) {
+                const bool isCopy =
+                    step.kind == StepKind::Clone || step.kind == StepKind::AwaitCopy || step.hooks == kRebuildHooks;
+                if (isCopy && stateIn(running, step) == StepState::Started)
+                    copied << step.target;
+            }
+        }
+    }
+    return copied;
 }
 
 } // namespace baton

@@ -12,7 +12,7 @@ namespace baton {
 struct RunningPlan {
     QString uid;
     Plan plan;
-    QList<StepRecord> steps{}; ///< only read for a plan with a successor
+    QList<StepRecord> steps{}; ///< only read for a rebuild, and for a plan with a successor
 };
 
 /// What the open plans may still do, as far as it concerns the durability policy of one master.
@@ -26,5 +26,8 @@ struct PlanActivity {
 };
 
 PlanActivity activityOf(const QList<RunningPlan> &plans, const InstanceKey &master);
+
+/// The servers whose data a rebuild is replacing right now. They have no source, whatever their last probe has shown.
+QSet<InstanceKey> serversBeingCopied(const QList<RunningPlan> &plans);
 
 } // namespace baton

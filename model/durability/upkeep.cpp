@@ -234,7 +234,8 @@ private:
     bool isGone(const InstanceKey &key) const
     {
         const ServerPtr replica = m_view.cluster.find(key);
-        if (m_view.busy.contains(key))
+        // A copy can take hours, and the rebuild records the server again before it attaches it.
+        if (m_view.busy.contains(key) && !m_view.copied.contains(key))
             return false;
         if (!replica)
             return true;

@@ -28,6 +28,7 @@ struct DurabilityView {
     /// under the lock of the master. Without them the view is only good for telling whether there may be something to do.
     std::optional<QSet<quint32>> connected{};
     QSet<InstanceKey> busy{};         ///< servers that an open plan changes
+    QSet<InstanceKey> copied{};       ///< those of them that a rebuild is overwriting
     QSet<InstanceKey> triedLately{};  ///< replicas that Baton could not change, or has just disconnected
     QSet<InstanceKey> reconnecting{}; ///< those of the last kReconnectsWithin
     Mono lastHelp = kNever;           ///< of the last EnableReplica or ReleaseCommits

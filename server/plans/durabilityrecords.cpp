@@ -3,6 +3,7 @@
 #include "server/plans/durabilityrecords.h"
 
 #include "model/durability/masterchange.h"
+#include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "server/store/tables/serverrecordtable.h"
 
@@ -89,7 +90,9 @@ Result<bool> DurabilityRecords::prepare(const Plan &plan, const Step &step, cons
                 continue;
             BATON_TRY(after, recordBeforeStep(*record, master, plan, step, target));
             needs = needs || (master == step.target && requiresSemiSync(after));
-            if (after != *record) {
+            // DurabilityKeeper may be about to remove the server because of its copy. The new revision makes that fail.
+            const bool endsRebuild = plan.order.command == kRebuildCommand && step.kind == StepKind::Attach;
+            if (after != *record || endsRebuild) {
                 ++after.revision;
                 changes << withDurability(before, after);
             }

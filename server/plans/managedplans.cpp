@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What a runner does differently under a durability policy.
+#include "model/planning/changes/rebuilding.h"
 #include "server/core/log.h"
 #include "server/plans/planrunner.h"
 
@@ -38,14 +39,21 @@ bool PlanRunner::withdrawMasterChange(const QList<StepRecord> &done)
     return false;
 }
 
-DurabilityGuard PlanRunner::guardOfUndo() const
+DurabilityGuard PlanRunner::guardOfUndo(const Step &undone) const
 {
     if (m_result.plan.managedMasters.isEmpty())
         return {};
-    return [records = durability(), uid = m_uid](const Instance &target) -> Result<bool> {
+    return [records = durability(), uid = m_uid, plan = m_result.plan, undone](const Instance &target) -> Result<bool> {
         // Asked while this session has the server's lock: a later owner of the plan ends the session before it relies on the server.
         if (const Status ours = records.plans.stillOurs(uid); !ours.ok() && ours.error().code == ErrorCode::Forbidden)
             return ours.error();
+        // While its copy was tried, the server may have left the record, and its master may have been replaced.
+        if (plan.order.command == kRebuildCommand && undone.kind == StepKind::DetachMasterHost) {
+            Step attach = undone;
+            attach.kind = StepKind::Attach;
+            attach.other = plan.moves.first().from;
+            BATON_CHECK(records.prepare(plan, attach, target, false));
+        }
         return records.needsSemiSync(target.key);
     };
 }

@@ -148,7 +148,7 @@ private:
     {
         return {m_records.plans, m_records.decisions, m_records.clock, m_records.originator};
     }
-    DurabilityGuard guardOfUndo() const;
+    DurabilityGuard guardOfUndo(const Step &undone) const;
     bool withdrawMasterChange(const QList<StepRecord> &done);
     Outcome submit(const Step &step, const Decision &decision);
     Status begin(StepRecord &record);

@@ -86,7 +86,7 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
         return;
     }
     const StepOutcome outcome =
-        undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan), guardOfUndo());
+        undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan), guardOfUndo(record.step));
     if (was == StepState::Started)
         resumeOthers(record);
     note(undoLine(record.step, outcome.text));

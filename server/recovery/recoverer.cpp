@@ -22,6 +22,21 @@ Result<Plan> leanPlan(Result<Plan> plan, const HookRunner &hooks)
     return plan.ok() ? withoutIdleHooks(std::move(plan).value(), hooks) : plan;
 }
 
+/// A server can go down for its rebuild before a probe has seen that it has left the cluster. The rebuild has locked it, so a recovery
+/// that included it could not start.
+Cluster withoutCopiedServers(Cluster cluster, PlanTable &plans)
+{
+    const auto isReplicaAndDown = [](const ServerPtr &one) {
+        return one->instance.isReplica() && !one->observation.valid();
+    };
+    if (std::ranges::none_of(cluster.servers, isReplicaAndDown))
+        return cluster;
+    const QSet<InstanceKey> copied = serversBeingCopied(plans.runningPlans().valueOr({}));
+    cluster.servers.removeIf(
+        [&](const ServerPtr &one) { return isReplicaAndDown(one) && copied.contains(one->key()); });
+    return cluster;
+}
+
 /// The servers whose state decides: the failed server's replicas, itself if it answers, the members
 /// of its group and, if it is a replica, its master and siblings, which could take its replicas.
 QList<ServerPtr> concernedBy(const Cluster &cluster, const Finding &finding)
@@ -245,8 +260,9 @@ Recoverer::Forecast Recoverer::forecast(const Planner &planner, const Finding &f
                                         const Policy &policy, const std::optional<RecoveryOrder> &order) const
 {
     const FleetPtr fleet = m_parts.watch.fleet();
-    Cluster everybody = treeLedBy(finding.key(), withGuests(*fleet, *cluster));
-    Cluster tree = treeLedBy(finding.key(), *cluster);
+    const Cluster members = withoutCopiedServers(*cluster, m_parts.plans);
+    Cluster everybody = treeLedBy(finding.key(), withGuests(*fleet, members));
+    Cluster tree = treeLedBy(finding.key(), members);
     FailoverTerms terms;
     terms.successor = order ? order->successor : InstanceKey{};
     terms.acceptsLoss = order && order->acceptsLoss;

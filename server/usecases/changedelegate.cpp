@@ -58,6 +58,9 @@ static Error refusalToRebuild(const InstanceKey &server, const Error &why, bool 
 
 Status ChangeDelegate::stillStands()
 {
+    // The server may not respond during its copy, and would then still be shown in the cluster that it has left.
+    if (m_plan.order.command == kRebuildCommand)
+        m_parts.lookAgain({m_plan.order.server});
     if (!savesTransactions(m_plan, m_policy))
         return Done{};
     const Move &move = m_plan.moves.last();

@@ -27,7 +27,7 @@ QMap<InstanceKey, QList<InstanceKey>> leavingReplicas(const Plan &plan, const Fl
     QMap<InstanceKey, InstanceKey> lastSource;
     for (const Move &move : plan.moves)
         lastSource.insert(move.server, move.to);
-    if (endsAcknowledging(plan.order))
+    if (endsAcknowledging(plan.order) || plan.order.command == kRebuildCommand)
         lastSource.insert(fleet.keyOf(plan.order.server), {});
     for (const auto &[replica, source] : lastSource.asKeyValueRange()) {
         if (const ServerPtr master = masterOf(fleet, replica); master && master->key() != source)
@@ -39,6 +39,9 @@ QMap<InstanceKey, QList<InstanceKey>> leavingReplicas(const Plan &plan, const Fl
 void prependSemiSyncStep(Plan &plan, const InstanceKey &server, const QString &change, const QString &why,
                          OnFailure onFailure)
 {
+    // A rebuild would keep that server locked for hours, so DurabilityKeeper makes the change.
+    if (plan.order.command == kRebuildCommand)
+        return;
     Step step{.kind = StepKind::ChangeSemiSync,
               .target = server,
               .other = {},
@@ -88,7 +91,7 @@ Status replaceAcknowledgers(Plan &plan, const FleetSnapshot &fleet, const Policy
         plan.warn(u"will-commit-alone", QStringLiteral("%1 will commit alone until a replica can acknowledge"), {name});
         plan.warn(u"no-failover-while-alone", QStringLiteral("until then, Baton does not replace %1 if it fails"),
                   {name});
-    } else if (isStop) {
+    } else if (isStop || plan.order.command == kRebuildCommand) {
         plan.warn(u"commits-will-wait", QStringLiteral("commits on %1 will wait until a replica can acknowledge"),
                   {name});
     } else {
@@ -111,8 +114,7 @@ bool endsAcknowledging(const ChangeOrder &order)
 
 Status keepCommitsFlowing(Plan &plan, const FleetSnapshot &fleet, const Policy &policy)
 {
-    // A rebuild would keep the other server locked for hours.
-    if (plan.successor.isValid() || plan.order.command == kRebuildCommand)
+    if (plan.successor.isValid())
         return Done{};
     const QMap<InstanceKey, QList<InstanceKey>> leaving = leavingReplicas(plan, fleet);
     for (const auto &[key, replicas] : leaving.asKeyValueRange()) {

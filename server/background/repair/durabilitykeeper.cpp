@@ -436,6 +436,7 @@ Result<DurabilityAction> DurabilityKeeper::runRound(Round &round)
     DurabilityView view = viewOf(*cluster, *master, round.policy);
     view.connected = connected;
     view.busy = activity.busy;
+    view.copied = serversBeingCopied(plans); // not from `earlier`: a copy may have ended before the record was read
     view.isBeforePromotion = activity.isBeforePromotion;
     const DurabilityStep step = nextDurabilityStep(view);
     if (step.action == DurabilityAction::SwitchOn

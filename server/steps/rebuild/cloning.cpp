@@ -241,7 +241,10 @@ StepOutcome awaitCopy(ServerJobs &jobs, const Step &step, const StepOptions &opt
         return failed(copy.error());
     const Result<Instance> master = look(step.other, nullptr);
     if (!master.ok())
-        return failed(master.error());
+        return failed(master.error().within(
+            QStringLiteral("%1 has been copied, but is not attached. Once its cluster has a master: rejoin -i %1 -d "
+                           "HOST:PORT. The copy cannot be compared with its master")
+                .arg(step.target.toString())));
     Server above;
     above.instance = *master;
     Server rebuilt;

@@ -385,7 +385,7 @@ Result<QList<RunningPlan>> PlanTable::runningPlans()
                                     plans.append({row.text(0), planFromJson(jsonFrom(row.text(1))).valueOr({})});
                                 }));
     for (RunningPlan &running : plans) {
-        if (!running.plan.successor.isValid())
+        if (!running.plan.successor.isValid() && running.plan.order.command != kRebuildCommand)
             continue;
         BATON_TRY(records, steps(running.uid));
         running.steps = records;

@@ -384,3 +384,26 @@ class StrictClone(Managed):
             asked.result()
         self.baton.restart(Durability="strict")
         self.await_set("n2", "n1")
+
+
+class FailoverDuringClone(Managed):
+    flavors = ("mysql84",)
+
+    def test_the_master_is_replaced_and_the_copy_joins_its_successor(self):
+        copy = self.sb.node("n3")
+        copy.sql("SET GLOBAL super_read_only = 0; CREATE DATABASE errant")
+        self.wait(lambda: self.baton.get(f"instance/{copy.address.replace(':', '/')}")["GtidErrant"], 30, "it has an errant transaction")
+        with self.sb.writer(rate=50) as writer, concurrent.futures.ThreadPoolExecutor(1) as people:
+            asked = people.submit(self.said, 1, "rebuild", "-i", copy.address)
+            # In a sandbox, servers are not restarted by themselves.
+            self.wait(lambda: asked.done() or copy.state == "dead", 120, "it ends with its new data")
+            try:
+                self.await_set("n1", "n2")
+                self.wait(lambda: "nothing restarts it" in str(self.baton.get(f"v2/explain/instance/{copy.address.replace(':', '/')}")), 30,
+                          "the operator is told to start it")
+                self.replaced(writer, "n1")
+            finally:
+                self.sb.fault("n3", "start")
+            self.assertIn(f"rejoin -i {copy.address}", asked.result().stderr)
+            self.command("rejoin", "-i", copy.address, "-d", self.sb.node("n2").address)
+            self.await_set("n2", "n3", seconds=60)

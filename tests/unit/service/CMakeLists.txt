@@ -12,7 +12,7 @@ baton_add_test(unit/service
     tst_largefleet.cpp tst_splitbrainalerts.cpp tst_watchinmemory.cpp
     memorydurability.cpp tst_policiesinmemory.cpp memorypartitions.cpp tst_policiesandfaults.cpp
     tst_repairsinmemory.cpp tst_waitingcommits.cpp tst_assessments.cpp printedadvice.cpp memoryverdicts.cpp
-    tst_drains.cpp tst_roundtrips.cpp tst_drainedfleet.cpp
-  ALONE tst_assessments.cpp memoryverdicts.cpp tst_drains.cpp tst_roundtrips.cpp tst_drainedfleet.cpp
+    tst_drains.cpp tst_roundtrips.cpp tst_drainedfleet.cpp tst_rebuildsandfailovers.cpp
+  ALONE tst_assessments.cpp memoryverdicts.cpp tst_drains.cpp tst_roundtrips.cpp tst_drainedfleet.cpp tst_rebuildsandfailovers.cpp
   OPTIMISED PARTS 6
   LINK baton_cli baton_service baton_memoryfleet)
