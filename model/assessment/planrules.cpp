@@ -41,6 +41,11 @@ QList<InstanceKey> serversInPlan(const Plan &plan)
     return servers;
 }
 
+bool clones(const Stage &stage)
+{
+    return std::ranges::any_of(stage.steps, [](const Step &step) { return step.kind == StepKind::Clone; });
+}
+
 bool isNeverExcused(const ClusterProblem &problem)
 {
     static const QList<QStringView> kCodes{u"split-brain",       u"old-master-writable", u"old-master-commits-wait",
@@ -68,6 +73,9 @@ void addPlan(const Explanation &told, const PlanInProgress &running, Assessment 
     ClusterProblem own{ClusterState::Warning, runningWording(plan), serversInPlan(plan), {u"await-plan"}};
     if (own.what.code.isEmpty() || (!told.ofCluster && !own.servers.contains(told.server->key())))
         return;
+    if (const ServerPtr copy = told.cluster->find(plan.order.server);
+        copy && !copy->observation.valid() && std::ranges::any_of(plan.stages, clones))
+        own.action = {u"start-if-unsupervised", own.what.args};
     const auto isInPlan = [&own](const ClusterProblem &one) {
         return own.servers.contains(one.servers.value(0)) && !isNeverExcused(one);
     };

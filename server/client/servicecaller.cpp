@@ -118,6 +118,10 @@ Result<QJsonValue> ServiceCaller::ask(QString endpoint, const QString &question,
         if (answer.status >= 400 && answer.status < 500)
             return isLost ? unknownEnd(url) : refused(url, answer.status);
         isLost = isLost || (isChange && !answer.unsent);
+        // A rebuild outlasts any number of requests. Status 504 can also come from a proxy whose service is down.
+        if (isChange && answer.status == 504
+            && m_http.ask(QUrl(endpoint + u"/lb-check"_s), "GET", m_patience.leaderCheck).status == 200)
+            attempt = 0;
         if (attempt >= m_patience.pauses.size() || answer.untrusted) {
             return Error{ErrorCode::Unreachable,
                          u"Cannot access orchestrator at %1: %2"_s.arg(

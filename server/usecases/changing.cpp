@@ -304,13 +304,12 @@ Result<Plan> TopologyChanges::preview(const ChangeOrder &order)
 }
 
 /// Waits for the end of a change that another request began; an error when the end cannot be found out.
-Result<ChangeEnd> TopologyChanges::awaitEnd(const QString &uid)
+Result<ChangeEnd> TopologyChanges::awaitEnd(const QString &uid, Duration longest)
 {
     constexpr Duration kPause = 100ms;
     constexpr Duration kBackendAway = 30s;
-    constexpr Duration kLongest = 10min; // as long as a client waits
     Mono heard = m_parts.clock.now();
-    const Deadline deadline{heard + kLongest};
+    const Deadline deadline{heard + longest};
     while (!m_stopping && !deadline.passed(m_parts.clock.now())) {
         const Result<RequestedChange> change = m_parts.requests.changeOf(uid);
         const Mono now = m_parts.clock.now();
@@ -335,7 +334,9 @@ std::optional<ChangeEnd> TopologyChanges::earlierEnd(const ChangeRequest &reques
         return ChangeEnd{nothingDone(uid.error())};
     if (!*uid)
         return std::nullopt;
-    Result<ChangeEnd> awaited = awaitEnd(**uid);
+    // After two minutes the client gets status 504 and asks again, so waiting longer would only occupy a thread.
+    constexpr Duration kLongerThanRequest = 130s;
+    Result<ChangeEnd> awaited = awaitEnd(**uid, kLongerThanRequest);
     if (!awaited.ok())
         return ChangeEnd{awaited.error()};
     ChangeEnd end = std::move(awaited).value();

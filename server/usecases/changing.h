@@ -38,7 +38,7 @@ private:
     Result<Plan> planFor(const FleetSnapshot &fleet, const ChangeOrder &order, const Policy &policy);
     Result<Plan> planNow(ServerJobs &jobs, const ChangeOrder &order, const Policy &policy);
     std::optional<ChangeEnd> earlierEnd(const ChangeRequest &request);
-    Result<ChangeEnd> awaitEnd(const QString &uid);
+    Result<ChangeEnd> awaitEnd(const QString &uid, Duration longest = std::chrono::minutes(10));
     ChangeEnd unlessStopping(const std::function<ChangeEnd()> &change);
     ChangeEnd planAndRun(const ChangeOrder &order, const QString &confirmed, const ChangeRequest &request,
                          const std::function<bool()> &isAdmitted);

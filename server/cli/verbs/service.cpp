@@ -242,14 +242,23 @@ Result<QJsonObject> Service::plan(const QString &command, const QStringList &fla
     return plan;
 }
 
+bool Service::isDown(const QString &server)
+{
+    const QString path = u"instance/%1/%2"_s.arg(encoded(server.section(u':', 0, -2)), server.section(u':', -1));
+    return !get(path).valueOr({})[u"IsLastCheckValid"].toBool(true);
+}
+
 void Service::sayProgress(const QString &hash, qint64 seconds)
 {
     QStringList running;
     for (const QJsonValue step : get(u"v2/plan/"_s + encoded(hash)).valueOr({})[0][u"steps"].toArray()) {
-        if (step[u"state"] == u"started"_s)
-            running << u"%1 %2 %3"_s
-                           .arg(stepTitle(step[u"kind"].toString()), nameOf(step[u"target"]), step[u"hooks"].toString())
-                           .simplified();
+        if (step[u"state"] != u"started"_s)
+            continue;
+        const QString kind = step[u"kind"].toString();
+        const QString server = nameOf(step[u"target"]);
+        running << u"%1 %2 %3"_s.arg(stepTitle(kind), server, step[u"hooks"].toString()).simplified();
+        if (kind == u"clone" && isDown(server))
+            running.last() += u". It is down; if nothing restarts it after the copy, start it."_s;
     }
     m_call->say(u"After %1 s: %2"_s.arg(seconds).arg(running.isEmpty() ? u"still running"_s : running.join(u", ")));
 }

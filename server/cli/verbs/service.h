@@ -40,6 +40,7 @@ private:
     Service(Call &call, const ClientArguments &login, const QSslConfiguration &tls);
     Result<QJsonValue> ask(const QString &path, const QByteArray &method, bool isChange);
     Error down(const Error &cause, bool isChange);
+    bool isDown(const QString &server);
     void sayProgress(const QString &hash, qint64 seconds);
 
     Call *m_call;

@@ -376,6 +376,27 @@ private Q_SLOTS:
             u"After 4 s: apply relay log db2:3306\nAfter 12 s: still running\nDone. The master is now db2:3306.\n");
     }
 
+    void aCloneSaysThatItsServerHasToBeStarted()
+    {
+        Shop site;
+        site.on("v2/plan/shown",
+                R"([{"steps": [{"kind": "clone", "state": "started", "target": {"host": "db3", "port": 3306}}]}])");
+        site.on("instance/db3/3306", R"({"IsLastCheckValid": true})");
+        site.on("instance/db3/3306", R"({"IsLastCheckValid": false})");
+        site.service.others["plan=1"] = VerbSite::success(switchover());
+        site.service.others["confirm="] = switched({u"done"_s});
+        site.onRequest = [](const QString &path) {
+            for (int turn = 0; turn < 3 && path.contains(u"confirm="); ++turn) {
+                StillTime::pass(4s);
+                QCoreApplication::processEvents();
+            }
+        };
+        const QStringList lines = site.run(u"rebuild db3:3306 --yes"_s).out.split(u'\n').filter(u"After "_s);
+        QCOMPARE(lines.size(), 2);
+        QVERIFY(lines.first().endsWith(u" db3:3306"));
+        QVERIFY(lines.last().endsWith(u" db3:3306. It is down; if nothing restarts it after the copy, start it."));
+    }
+
     void aPauseNeedsAValidDurationAndAlwaysHasAnOwner()
     {
         Shop site;

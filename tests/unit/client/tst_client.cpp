@@ -341,6 +341,26 @@ private Q_SLOTS:
         QVERIFY(server.asked().last().id != server.asked().first().id);
     }
 
+    void aLongChangeIsAwaitedWhileTheServiceResponds_data()
+    {
+        QTest::addColumn<int>("statusOfCheck");
+        QTest::addColumn<int>("exit");
+        QTest::newRow("the service is up") << 200 << 0;
+        QTest::newRow("only its proxy is") << 504 << 1;
+    }
+    void aLongChangeIsAwaitedWhileTheServiceResponds()
+    {
+        QFETCH(int, statusOfCheck);
+        QFETCH(int, exit);
+        AnsweringService server;
+        const QString path = u"/api/rebuild/db2/3306"_s;
+        for (int request = 0; request < 30; ++request)
+            server.on(path, "The request timed out.", 504);
+        server.on(path, R"({"Code":"OK","Message":"","Details":{"Key":{"Hostname":"db2","Port":3306}}})");
+        server.on(u"/api/lb-check"_s, {}, statusOfCheck);
+        QCOMPARE(run({u"-U"_s, server.address(), u"-c"_s, u"rebuild"_s, u"-i"_s, u"db2"_s}).exit, exit);
+    }
+
     void aServiceThatDoesNotTellWhatItDidIsNotAskedForAChangeTwice()
     {
         AnsweringService server; // orchestrator's takes changes by GET only
