@@ -73,8 +73,7 @@ void addPlan(const Explanation &told, const PlanInProgress &running, Assessment 
     ClusterProblem own{ClusterState::Warning, runningWording(plan), serversInPlan(plan), {u"await-plan"}};
     if (own.what.code.isEmpty() || (!told.ofCluster && !own.servers.contains(told.server->key())))
         return;
-    if (const ServerPtr copy = told.cluster->find(plan.order.server);
-        copy && !copy->observation.valid() && std::ranges::any_of(plan.stages, clones))
+    if (std::ranges::any_of(plan.stages, clones))
         own.action = {u"start-if-unsupervised", own.what.args};
     const auto isInPlan = [&own](const ClusterProblem &one) {
         return own.servers.contains(one.servers.value(0)) && !isNeverExcused(one);

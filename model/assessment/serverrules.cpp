@@ -197,6 +197,10 @@ ClusterProblem lostReplicaProblem(const Explanation &told, const Explanation::St
     if (isDetachedByHand(server)) {
         ClusterProblem problem = warningAbout(
             server, u"detached-replica", {}, server.observation.valid() ? Wording{u"check-stop"} : startAction(server));
+        const InstanceKey source = server.instance.replication.master.reattached();
+        const bool isReplaced = told.cluster->formerNames.contains(source.toString()) && !told.cluster->find(source);
+        if (server.observation.valid() && isReplaced)
+            return withRejoin(problem, lost, u"lost-replica-cannot-rejoin", told.cluster->master()->key());
         if (server.observation.valid())
             problem.commands = {{u"reattach-replica-master-host"_s, server.key()}};
         return problem;

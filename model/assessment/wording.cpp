@@ -115,8 +115,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"ends-protection", u"The cluster will no longer be protected."},
     {u"resets-replication", u"%1 will forget its source and its position."},
     // Actions
-    {u"start-if-unsupervised",
-     u"%1 is down. If its copy is complete and nothing restarts it, start it, and the rebuild continues."},
+    {u"start-if-unsupervised", u"Wait. If %1 stops after its copy and nothing restarts it, start it."},
     {u"await-plan", u"Wait, and do not change these servers by hand meanwhile."},
     {u"check-plan", u"See in Baton's log which step or hook the plan waits for. If no Baton runs, start it: it finishes the plan, or rolls it back."},
     {u"finish-promotion", u"Keep %1 down or read-only, and finish the promotion unless your hooks are about to."},

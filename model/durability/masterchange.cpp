@@ -4,7 +4,6 @@
 
 #include "model/durability/lastcommit.h"
 #include "model/durability/upkeep.h"
-#include "model/planning/changes/rebuilding.h"
 #include "model/planning/repair/repairplan.h"
 
 namespace baton {
@@ -196,7 +195,7 @@ Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const Instanc
         return step.kind == StepKind::SetWriteable ? recordBeforeWrites(record, plan, target) : record;
     const bool isDirect = target.replication.master == master;
     const bool connects = connectsTo(master, plan, step);
-    if (record.successor.isValid() && (isRepairPlan(plan) || plan.order.command == kRebuildCommand)
+    if (record.successor.isValid() && isRepairPlan(plan)
         && (connects || (isDirect && step.kind == StepKind::StartReplication)))
         return Error{ErrorCode::Refused,
                      u"%1 has been replaced by %2"_s.arg(master.toString(), record.successor.toString())};

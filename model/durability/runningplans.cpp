@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/durability/runningplans.h"
 
-#include "model/planning/changes/rebuilding.h"
-
 namespace baton {
 
 namespace {
@@ -61,11 +59,13 @@ QSet<InstanceKey> serversBeingCopied(const QList<RunningPlan> &plans)
 {
     QSet<InstanceKey> copied;
     for (const RunningPlan &running : plans) {
+        bool isCopying = false;
         for (const Stage &stage : running.plan.stages) {
             for (const Step &step : stage.steps) {
-                const bool isCopy =
-                    step.kind == StepKind::Clone || step.kind == StepKind::AwaitCopy || step.hooks == kRebuildHooks;
-                if (isCopy && stateIn(running, step) == StepState::Started)
+                const bool isVerification = step.kind == StepKind::AwaitCopy; // only a rebuild has it, after its copy
+                if (isVerification || step.kind == StepKind::Clone || step.kind == StepKind::RunHooks)
+                    isCopying = isCopying || stateIn(running, step) == StepState::Started;
+                if (isVerification && isCopying)
                     copied << step.target;
             }
         }

@@ -76,6 +76,7 @@ Result<bool> DurabilityRecords::prepare(const Plan &plan, const Step &step, cons
 {
     if (!concernsDurability(step.kind))
         return false;
+    const bool endsRebuild = plan.order.command == kRebuildCommand && step.kind == StepKind::Attach;
     bool needs = false;
     const Status stored = changeUntilStored(*this, [&]() -> RecordChanges {
         QList<RecordChange> changes;
@@ -88,10 +89,13 @@ Result<bool> DurabilityRecords::prepare(const Plan &plan, const Step &step, cons
                 return Error{ErrorCode::Refused, u"%1 no longer has the record of a master"_s.arg(master.toString())};
             if (!record)
                 continue;
+            if (endsRebuild && step.other == master && record->successor.isValid())
+                return Error{ErrorCode::Refused,
+                             u"%1 has been replaced by %2; run: rejoin -i %3 -d %2"_s.arg(
+                                 master.toString(), record->successor.toString(), step.target.toString())};
             BATON_TRY(after, recordBeforeStep(*record, master, plan, step, target));
             needs = needs || (master == step.target && requiresSemiSync(after));
             // DurabilityKeeper may be about to remove the server because of its copy. The new revision makes that fail.
-            const bool endsRebuild = plan.order.command == kRebuildCommand && step.kind == StepKind::Attach;
             if (after != *record || endsRebuild) {
                 ++after.revision;
                 changes << withDurability(before, after);

@@ -58,9 +58,6 @@ static Error refusalToRebuild(const InstanceKey &server, const Error &why, bool 
 
 Status ChangeDelegate::stillStands()
 {
-    // The server may not respond during its copy, and would then still be shown in the cluster that it has left.
-    if (m_plan.order.command == kRebuildCommand)
-        m_parts.lookAgain({m_plan.order.server});
     if (!savesTransactions(m_plan, m_policy))
         return Done{};
     const Move &move = m_plan.moves.last();
@@ -97,6 +94,13 @@ Status ChangeDelegate::stillStands()
                        {u"file"_s, saved.ok() ? QJsonValue(saved->file) : QJsonValue()},
                        {u"summary"_s, m_savingResult}}});
     return Done{};
+}
+
+/// A failover must know that the server has left its cluster for the copy, and that it is back: a clone starts as a replica.
+void ChangeDelegate::reached(const Execution &execution)
+{
+    if (m_plan.order.command == kRebuildCommand && execution.pastNoReturn)
+        m_parts.lookAgain({m_plan.order.server});
 }
 
 Status ChangeDelegate::runHooks(const Step &step)
@@ -177,6 +181,23 @@ Status ChangeDelegate::runRebuildHooks(const Step &step, const InstanceKey &succ
     m_failedHookOutput = output;
     // A hook that failed may have changed the server before.
     return Error{ErrorCode::Conflict, done.error().message, done.error().native};
+}
+
+void ChangeDelegate::markBrokenClone(const QString &uid, const Execution &execution)
+{
+    // A clone goes on while Baton stops, and may become complete.
+    if (m_plan.order.command != kRebuildCommand || execution.successful || execution.undone || isEnding())
+        return;
+    for (const StepRecord &record : m_parts.plans.steps(uid).valueOr({})) {
+        if (record.step.kind != StepKind::Clone || record.state != StepState::Failed)
+            continue;
+        const Outcome tagged =
+            m_parts.decisions.submit(decision::putTag(m_parts.nodeHost, m_parts.clock.wall(), record.step.target,
+                                                      kSkippedTag.toString(), kUnfinishedRebuild.toString()));
+        if (!tagged.applied())
+            note(u"Cannot record that the rebuild of %1 has not finished: %2"_s.arg(record.step.target.toString(),
+                                                                                    tagged.message));
+    }
 }
 
 Status ChangeDelegate::withHookOutput(const Status &result) const

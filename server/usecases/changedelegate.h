@@ -28,6 +28,7 @@ public:
     {
     }
     Status stillStands() override;
+    void reached(const Execution &execution) override;
     Status runHooks(const Step &step) override;
     bool isEnding() const override { return m_stopping; }
 
@@ -35,6 +36,8 @@ public:
     const QString &savingResult() const { return m_savingResult; }
     /// Adds what a failed hook has printed, for the person who ordered the change. It may hold secrets, so it must go into no record.
     Status withHookOutput(const Status &result) const;
+    /// Tags the server of a clone that has failed after it began to delete the data.
+    void markBrokenClone(const QString &uid, const Execution &execution);
 
 private:
     void letHooksWrite(const InstanceKey &server);

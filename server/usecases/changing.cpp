@@ -498,6 +498,7 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     else
         ended.execution = execute(m_parts, jobs, uid, plan, policy, delegate);
     const Execution &execution = ended.execution;
+    delegate.markBrokenClone(uid, execution);
     ChangeEnd end{Done{}, plan, false, {}, execution.errors, ended.recovery, execution.outage};
     if (execution.plan.successor != plan.successor) // a failover has chosen again
         end.plan = execution.plan;

@@ -88,6 +88,8 @@ Status replaceAcknowledgers(Plan &plan, const FleetSnapshot &fleet, const Policy
         if (!master.marks.inMaintenance) // no plan may change it then, so DurabilityKeeper has to
             prependSemiSyncStep(plan, master.key(), u"master off"_s,
                                 QStringLiteral("No replica will be left to acknowledge."), OnFailure::Continue);
+        if (plan.order.command == kRebuildCommand)
+            plan.warn(u"commits-will-stall", QStringLiteral("commits on %1 will first wait for a few seconds"), {name});
         plan.warn(u"will-commit-alone", QStringLiteral("%1 will commit alone until a replica can acknowledge"), {name});
         plan.warn(u"no-failover-while-alone", QStringLiteral("until then, Baton does not replace %1 if it fails"),
                   {name});

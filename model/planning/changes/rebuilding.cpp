@@ -132,7 +132,7 @@ Status checkDonorCommits(const Change &change, const Server &donor)
         change.writer.plan().warn(
             u"copy-may-hang",
             QStringLiteral(
-                "no replica acknowledges the commits of %1, so the copy can hang until its semi-sync timeout"),
+                "no other replica acknowledges the commits of %1, so they and the copy can hang until its semi-sync timeout"),
             {name});
         return Done{};
     }
@@ -196,13 +196,21 @@ bool needsCopy(const Server &former, const ServerPtr &master)
     return std::any_of(last.cbegin(), last.cend(), [&](const QString &gtid) { return errant.contains(gtid); });
 }
 
+/// A running replica may have been probed after its master, and then has transactions that the master only seems to lack.
+std::optional<Divergence> ownTransactions(const Instance &server, const ServerPtr &master)
+{
+    if (!server.version.isMariaDb() && server.isReplicating() && server.replication.master == master->key()
+        && !server.gtidErrant.isEmpty())
+        return Divergence{GtidSet::parse(server.gtidErrant).valueOr({}).count(), server.gtidErrant};
+    return server.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({master}, server);
+}
+
 /// Warns of the transactions that will be lost, and returns their GTIDs.
 Result<QString> nameLoss(const Change &change, const ServerPtr &master)
 {
     const Instance &server = change.server->instance;
     Plan &plan = change.writer.plan();
-    const std::optional<Divergence> own =
-        server.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({master}, server);
+    const std::optional<Divergence> own = ownTransactions(server, master);
     if (own && own->count == 0) {
         if (hasSkipped(*change.server) || isBrokenReplica(change)
             || !checkHasOwnTransactions(*change.server, master->instance).ok())
@@ -212,6 +220,13 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
                                  "logs that it needs are gone: rejoin -i %1"),
                   {change.name(), master->key().toString()});
         return QString();
+    }
+    // The sequence number of an errant transaction also counts those of the master before it.
+    if (own && server.version.isMariaDb() && isBrokenReplica(change)) {
+        plan.unknownLoss = QStringLiteral("MariaDB's GTIDs do not show how many transactions are errant");
+        plan.warn(u"deletes-own", QStringLiteral("the rebuild deletes the errant transactions of %1; the newest: %2"),
+                  {change.name(), own->gtids});
+        return own->gtids;
     }
     plan.knownLoss = own ? own->count : 0;
     plan.unknownLoss = own ? QString() : QStringLiteral("the two servers cannot be compared by GTID");

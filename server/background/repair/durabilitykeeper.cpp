@@ -275,8 +275,10 @@ void DurabilityKeeper::releaseLockedReplicas(const Cluster &cluster, const Serve
 Status DurabilityKeeper::onIdleReplica(const InstanceKey &replica, const InstanceKey &master,
                                        const std::function<Status(ServerJob &)> &work)
 {
-    BATON_TRY(activity, activityAt(master));
-    if (activity.isBeforePromotion || activity.busy.contains(replica))
+    BATON_TRY(plans, m_parts.plans.runningPlans());
+    const PlanActivity activity = activityOf(plans, master);
+    // A hook may start its copy as a replica, and go on for a long time.
+    if (activity.isBeforePromotion || (activity.busy - serversBeingCopied(plans)).contains(replica))
         return Done{};
     ServerJobs jobs = newJobs();
     Status done = withLock(jobs, replica, [fleet = m_parts.watch.fleet(), master, work](ServerJob &job) {

@@ -9,6 +9,7 @@
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/replication/attaching.h"
+#include "server/steps/replication/stopping.h"
 #include "server/steps/replication/waitingsteps.h"
 #include "server/steps/writes/handover.h"
 
@@ -20,7 +21,7 @@ namespace baton {
 namespace {
 
 constexpr Duration kAsk = 10s;
-constexpr Duration kPause = 200ms;
+constexpr Duration kPause = 100ms;
 /// MySQL's error when the copy is complete, but nothing (mysqld_safe, systemd) starts the server again.
 constexpr int kNotSupervised = 3707;
 
@@ -117,6 +118,19 @@ Error brokenOff(const InstanceKey &server, const Error &why)
                        "is fixed: rebuild -i %1")
             .arg(server.toString(), why.message),
         why.native};
+}
+
+Error notCompared(const Instance &copy, const Error &why)
+{
+    Error error = why.within(
+        QStringLiteral("%1 has been copied, but cannot be compared with its master").arg(copy.key.toString()));
+    if (copy.semiSync.replicaStatus && copy.replication.ioThread == ThreadState::Running)
+        error.message +=
+            QStringLiteral(
+                ". It was acknowledging for %1 after its start, so a new master may lack acknowledged commits that it has")
+                .arg(copy.replication.master.toString());
+    error.message += QStringLiteral(". Name the current master: rejoin -i %1 -d HOST:PORT").arg(copy.key.toString());
+    return error;
 }
 
 /// Waits until the server has started again with its new data. Where nothing starts it by itself, an operator has to.
@@ -225,9 +239,14 @@ StepOutcome awaitCopy(ServerJobs &jobs, const Step &step, const StepOptions &opt
         const std::optional<Policy> policy = fencing ? std::optional(*fencing) : std::nullopt;
         return jobs.with<Instance>(key, kAsk, [policy](ServerJob &job) -> Result<Instance> {
             BATON_CHECK(job.look());
+            const Instance found = job.instance;
+            // A clone starts with its donor's source, which may be a master that was replaced meanwhile and waits for it.
+            if (policy && (job.instance.semiSync.replicaEnabled || job.instance.semiSync.replicaStatus)
+                && job.instance.isReplica())
+                BATON_CHECK(stopReceiver(job).status);
             if (policy && !isReadOnly(job.instance, *policy))
                 BATON_CHECK(job.link.execute(wordsFor(job.instance).setReadOnly(policy->useSuperReadOnly)));
-            return job.instance;
+            return found;
         });
     };
     Result<Instance> copy = look(step.target, &options.policy);
@@ -241,10 +260,7 @@ StepOutcome awaitCopy(ServerJobs &jobs, const Step &step, const StepOptions &opt
         return failed(copy.error());
     const Result<Instance> master = look(step.other, nullptr);
     if (!master.ok())
-        return failed(master.error().within(
-            QStringLiteral("%1 has been copied, but is not attached. Once its cluster has a master: rejoin -i %1 -d "
-                           "HOST:PORT. The copy cannot be compared with its master")
-                .arg(step.target.toString())));
+        return failed(notCompared(*copy, master.error()));
     Server above;
     above.instance = *master;
     Server rebuilt;

@@ -69,15 +69,33 @@ class AddedByClone(NewServer):
     def configured(self) -> dict:
         return super().configured() | {"RebuildOldMasterProcesses": [f"{SAMPLES}/mariadb-rebuild"]}  # for the site's other clusters
 
-    def test_an_empty_server_becomes_a_replica(self):
-        with self.sb.writer(rate=20) as writer, concurrent.futures.ThreadPoolExecutor(1) as operator:
-            writer.await_ack(0, 10)
+    def clone(self) -> None:
+        with concurrent.futures.ThreadPoolExecutor(1) as operator:
             command = operator.submit(self.rebuild)
             # A sandbox has no systemd to restart the server.
             self.wait(lambda: command.done() or self.new.state == "dead", process.HANG_LIMIT, "it ends with its new data")
             self.assertFalse(command.done(), command.done() and command.exception())
             self.sb.fault("n3", "start")
             command.result()
+
+    def test_an_empty_server_becomes_a_replica(self):
+        with self.sb.writer(rate=20) as writer:
+            writer.await_ack(0, 10)
+            self.clone()
+        self.assert_is_replica()
+
+    def test_an_interrupted_clone_leaves_a_tag_until_it_is_repeated(self):
+        self.new.sql("INSTALL PLUGIN clone SONAME 'mysql_clone.so'; SET GLOBAL clone_max_data_bandwidth = 1")
+        with concurrent.futures.ThreadPoolExecutor(1) as operator:
+            command = operator.submit(self.rebuild, 1)
+            copying = "SELECT 1 FROM performance_schema.clone_progress WHERE STAGE = 'FILE COPY' AND STATE = 'In Progress'"
+            self.wait(lambda: self.new.sql(copying), process.HANG_LIMIT, "it copies")
+            self.new.sql(f"KILL QUERY {self.new.value('SELECT PID FROM performance_schema.clone_status')}")
+            self.assertIn("has lost its data", command.result().stderr)
+        self.assertIn("baton-skipped=unfinished-rebuild", self.command("tags", "-i", self.new.address))
+        self.new.sql("SET GLOBAL clone_max_data_bandwidth = 0")
+        self.clone()
+        self.assertNotIn("baton-skipped", self.command("tags", "-i", self.new.address))
         self.assert_is_replica()
 
 

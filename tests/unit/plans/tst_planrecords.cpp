@@ -131,6 +131,20 @@ private Q_SLOTS:
         QCOMPARE(s.prepare(SetWriteable, "m"), u"refused: m:3306 no longer has the record of a master");
     }
 
+    void aRebuildChangesTheRevisionBeforeItAttachesAndNeverAttachesToAReplacedMaster()
+    {
+        Site s;
+        s.plan.order.command = u"rebuild"_s;
+        QCOMPARE(s.before(Attach, "a", {}, key("m")), u"");
+        const auto revision = s.ofMaster().revision;
+        QCOMPARE(s.prepare(Attach, "a", {}, key("m")), u"");
+        QVERIFY(s.ofMaster().revision > revision);
+        s.record.successor = key("b");
+        QCOMPARE(s.before(Attach, "a", {}, key("m")),
+                 u"refused: m:3306 has been replaced by b:3306; run: rejoin -i a:3306 -d b:3306");
+        QCOMPARE(s.before(Attach, "a", {}, key("b")), u"");
+    }
+
     void aMasterThatAPersonMakesWritableStartsFromWhatItHas()
     {
         Site s;

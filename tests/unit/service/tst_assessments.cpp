@@ -161,6 +161,22 @@ private Q_SLOTS:
         QCOMPARE(site.verdict(), u"ok");
     }
 
+    void aDetachedReplicaIsNotSentBackToAReplacedMaster()
+    {
+        Site site;
+        site.servers.write(u"a"_s);
+        QCOMPARE(site.verdict(), u"ok");
+        QCOMPARE(site.service->make(u"detach-replica-master-host"_s, u"c"_s), u"");
+        QCOMPARE(site.verdict(), u"warning, detached-replica c");
+        QCOMPARE(site.last.problems.first().commands.first().name, u"reattach-replica-master-host");
+        site.servers.kill(u"a"_s);
+        const QString verdict = site.verdict();
+        QVERIFY2(verdict.contains(u"detached-replica c"), qPrintable(verdict));
+        site.last.problems.removeIf([](const ClusterProblem &one) { return one.what.code != u"detached-replica"; });
+        QCOMPARE(site.followAdvice(), u"");
+        QCOMPARE(site.servers.picture(), u"b* c<b");
+    }
+
     void aLossStaysUntilItIsAcknowledged()
     {
         Site site(DurabilityPolicy::Unmanaged);

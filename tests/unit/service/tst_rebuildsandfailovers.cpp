@@ -180,6 +180,35 @@ private Q_SLOTS:
         QCOMPARE(writer, u"b"_s);
     }
 
+    void aCopyThatItsHookStartsDoesNotAcknowledgeForAReplacedMaster()
+    {
+        Site site(DurabilityPolicy::Lossless, u"a b c"_s);
+        QCOMPARE(site.becomes(u"a"_s, u"protected b c"_s), u"protected b c"_s);
+        const auto link = site.servers.state(u"b"_s).link;
+        site.spoil(u"errant"_s);
+        bool isStopped = false;
+        site.rebuild(u"b"_s, [&] {
+            (void)site.becomes(u"a"_s, u"protected b"_s);
+            site.servers.kill(u"a"_s);
+            (void)site.writer(u"b"_s);
+            site.servers.with(u"c"_s, [&link](MemoryServer &c) { c.link = link; });
+            isStopped = site.awaitBetweenStatements(
+                [&site] { return site.servers.state(u"c"_s).link.receiver == MemoryServer::Thread::Stopped; });
+        });
+        QVERIFY(isStopped);
+    }
+
+    void thePreviewCountsOnlyErrantTransactions()
+    {
+        Site site(DurabilityPolicy::Lossless, u"a b c"_s);
+        site.spoil(u"errant"_s);
+        const Result<Plan> plan = site.service->changes.preview({u"rebuild"_s, {u"c"_s, 3306}});
+        QVERIFY(plan.ok());
+        const bool isMariaDb = site.servers.state(u"c"_s).isMariaDb();
+        QCOMPARE(plan->knownLoss, isMariaDb ? 0 : 1);
+        QCOMPARE(plan->unknownLoss.value_or(QString()).isEmpty(), !isMariaDb);
+    }
+
     void theOldMasterRejoinsDuringTheCopy()
     {
         Site site(DurabilityPolicy::Lossless, u"a b c"_s);
