@@ -100,7 +100,14 @@ void EventMover::tick(const Admit &admit)
         const bool isAlone = cluster->servers.size() < 2 && cluster->formerNames.isEmpty();
         if (!master || !isInOffice(*master) || isAlone || !admit(AutoAction::EventMove, master->key()))
             continue;
+        // A new master can be seen before its predecessor is recorded.
+        if (const std::lock_guard lock(m_mutex); m_formerNames.value(master->key()) != cluster->formerNames)
+            m_masters.isWell(master->key());
         m_masters.begin(master->key(), [this, context, key = master->key(), before = cluster->formerNames] {
+            {
+                const std::lock_guard lock(m_mutex);
+                m_formerNames.insert(key, before);
+            }
             return seeTo(*context, key, before);
         });
         for (const QString &name : cluster->formerNames) {

@@ -46,7 +46,9 @@ private:
     DecisionLog &m_decisions;
     const QString m_nodeHost;
     Published<JobContext> m_context;
-    Attempts m_masters, m_formers; ///< last: they use everything above
+    std::mutex m_mutex;
+    QHash<InstanceKey, QStringList> m_formerNames; ///< as each master's last attempt knew them; guarded by m_mutex
+    Attempts m_masters, m_formers;                 ///< last: they use everything above
 };
 
 } // namespace baton

@@ -86,6 +86,25 @@ private Q_SLOTS:
         QCOMPARE(room.on(u"b"_s), (QStringList{u"shop.nightly"_s, u"shop.tidy"_s}));
     }
 
+    void aMasterThatWasSeenBeforeItsPredecessorWasRecordedGetsThemWithoutAPause()
+    {
+        Room room;
+        room.give(u"a"_s, u"shop.tidy"_s, {});
+        room.look(u"a"_s, {});
+        room.give(u"b"_s, u"shop.tidy"_s, replicated());
+        FleetPtr fleet = room.stage.fleet(u"b"_s, {});
+        EventMover mover(
+            room.stage.clock, room.stage.pool, [&fleet] { return fleet; }, room.store.db(), room.decisions, u"node"_s,
+            room.stage.settings());
+        mover.tick(admitAll);
+        fleet = room.stage.fleet(u"b"_s, {u"a"_s});
+        const auto isMoved = [&] {
+            mover.tick(admitAll);
+            return !room.on(u"b"_s).isEmpty();
+        };
+        QTRY_VERIFY(isMoved());
+    }
+
     void aServerThatAnotherOperationHasClaimedIsLeftAlone()
     {
         Room room;
