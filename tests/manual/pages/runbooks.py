@@ -206,8 +206,7 @@ class BrokenReplica(Rebuilding):
         self.show("which-gtid-errant", until=":1")
         self.sb.master.sql("CREATE DATABASE only_here; DROP DATABASE only_here")
         self.wait(lambda: self.baton.instance("n3")["LastSQLError"].strip('"'), process.HANG_LIMIT, "its SQL thread does not fail")
-        self.sb.node("n3").sql(blocks_of(self.page, "sql")[0].strip())
-        self.wait(lambda: not self.baton.instance("n3")["MasterKey"]["Port"], process.HANG_LIMIT, "it keeps its source")
+        self.succeed(next(block for block in blocks_of(self.page, "sh") if "detach-replica" in block).strip())
         with Restarter(self.sb, supervises=True):
             self.succeed("baton rebuild db3:3306 --from db2:3306 --yes")
         self.assert_rebuilt("n3")
