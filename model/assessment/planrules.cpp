@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/assessment/preview.h"
 #include "model/assessment/problemrules.h"
 #include "model/gtid/divergence.h"
 #include "model/planning/changes/rebuilding.h"
@@ -41,11 +42,6 @@ QList<InstanceKey> serversInPlan(const Plan &plan)
     return servers;
 }
 
-bool clones(const Stage &stage)
-{
-    return std::ranges::any_of(stage.steps, [](const Step &step) { return step.kind == StepKind::Clone; });
-}
-
 bool isNeverExcused(const ClusterProblem &problem)
 {
     static const QList<QStringView> kCodes{u"split-brain",       u"old-master-writable", u"old-master-commits-wait",
@@ -73,7 +69,7 @@ void addPlan(const Explanation &told, const PlanInProgress &running, Assessment 
     ClusterProblem own{ClusterState::Warning, runningWording(plan), serversInPlan(plan), {u"await-plan"}};
     if (own.what.code.isEmpty() || (!told.ofCluster && !own.servers.contains(told.server->key())))
         return;
-    if (std::ranges::any_of(plan.stages, clones))
+    if (hasStepOf(plan, StepKind::Clone))
         own.action = {u"start-if-unsupervised", own.what.args};
     const auto isInPlan = [&own](const ClusterProblem &one) {
         return own.servers.contains(one.servers.value(0)) && !isNeverExcused(one);

@@ -103,12 +103,6 @@ QJsonObject afterwardsJson(const Judged &before, const Judged &after)
             {u"servers"_s, servers}};
 }
 
-bool hasStepOf(const Plan &plan, StepKind kind)
-{
-    return std::ranges::any_of(
-        plan.stages, [kind](const Stage &stage) { return std::ranges::count(stage.steps, kind, &Step::kind) > 0; });
-}
-
 /// The gravest one; no code for a change that needs only a click.
 Wording dangerOf(const Plan &plan, const Judged &before, const Judged &after)
 {
@@ -184,6 +178,12 @@ ReasonCode reasonOf(const Error &error)
                                                  {Storage, u"backend-unavailable"_s}};
     return error.reason.code.isEmpty() ? ReasonCode{kKinds.value(error.code, u"failed"_s), {error.message}}
                                        : error.reason;
+}
+
+bool hasStepOf(const Plan &plan, StepKind kind)
+{
+    return std::ranges::any_of(
+        plan.stages, [kind](const Stage &stage) { return std::ranges::count(stage.steps, kind, &Step::kind) > 0; });
 }
 
 } // namespace baton

@@ -21,4 +21,6 @@ QStringList afterwardsLines(const QJsonObject &preview);
 /// `name` is what the user types to confirm. Null without a code.
 QJsonValue dangerJson(const Wording &danger, const QString &name);
 
+bool hasStepOf(const Plan &plan, StepKind kind);
+
 } // namespace baton

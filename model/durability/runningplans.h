@@ -27,7 +27,7 @@ struct PlanActivity {
 
 PlanActivity activityOf(const QList<RunningPlan> &plans, const InstanceKey &master);
 
-/// The servers whose data a rebuild is replacing right now. They have no source, whatever their last probe has shown.
+/// The servers that a rebuild is copying or verifying right now. It has not attached them yet.
 QSet<InstanceKey> serversBeingCopied(const QList<RunningPlan> &plans);
 
 } // namespace baton
