@@ -80,6 +80,7 @@ static const QList<GrantRow> kMySql8{
     {"SHUTDOWN", "*.*", "your choice: RESTART, for a rolling restart without RestartServerProcesses", RightUse::Choice},
     {"BACKUP_ADMIN", "*.*", "only for rebuild: to be copied (8.0.17 and later)"},
     {"CLONE_ADMIN", "*.*", "only for rebuild: to become a copy"},
+    {"PERSIST_RO_VARIABLES_ADMIN", "*.*", "only for rebuild: to keep a copy from replicating when it restarts"},
     {"INSERT", "mysql.plugin", "only for rebuild: to install the clone plugin where it is missing"},
     kAccountNames,
     kEvents,

@@ -9,6 +9,7 @@
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/replication/attaching.h"
+#include "server/steps/replication/moving.h"
 #include "server/steps/replication/stopping.h"
 #include "server/steps/replication/waitingsteps.h"
 #include "server/steps/writes/handover.h"
@@ -156,6 +157,70 @@ StepOutcome awaitRestart(ServerJobs &jobs, const Step &step, const StepOptions &
     }
 }
 
+StepOutcome copyAndRestart(ServerJobs &jobs, const Step &step, const StepOptions &options, Deadline deadline)
+{
+    const Clock &clock = jobs.clock();
+    ServerJobs::Line patient = jobs.lineTo(step.target);
+    patient.options.readTimeoutSeconds = int(std::chrono::duration_cast<std::chrono::seconds>(step.budget).count());
+    const std::unique_ptr<Session> link = patient.connect();
+    const ServerCredentials donor = credentialsFor(jobs.lineTo(step.other));
+    const QString statement = QStringLiteral("CLONE INSTANCE FROM %1@%2:%3 IDENTIFIED BY %4")
+                                  .arg(sqlQuoted(donor.user), sqlQuoted(step.other.host),
+                                       QString::number(step.other.port), sqlQuoted(donor.password));
+    std::future<Copying> pending = std::async(std::launch::async, [&] { return copyAll(*link, statement); });
+    while (pending.wait_for(kPause) != std::future_status::ready) {
+        if (const auto end = endOfPatience(options, step.target, clock, deadline)) {
+            link->canceller()();
+            return failed(*end);
+        }
+    }
+    const Copying copying = pending.get();
+    const Error why = copying.status.ok() ? Error{} : withoutSecret(copying.status.error(), donor.password);
+    if (!copying.hasBegun)
+        return failed(refusal(why));
+    if (why.native == kNotSupervised)
+        logWarning(
+            QStringLiteral("%1 has all data of %2 and has ended, because nothing there starts it again: start it, "
+                           "and Baton goes on")
+                .arg(step.target.toString(), step.other.toString()));
+    else if (isProofOfLife(why.native))
+        return failed(brokenOff(step.target, why));
+    return awaitRestart(jobs, step, options, deadline);
+}
+
+/// A clone starts with its donor's source. If that master is replaced meanwhile and still runs, the clone would acknowledge commits that
+/// the new master lacks. Persisting semi-sync as OFF does not prevent that, because MySQL applies it only after the IO thread has started.
+/// Returns the statement that undoes the change, or nothing if the value was persisted already.
+Result<QString> skipReplicaStart(ServerJobs &jobs, const InstanceKey &server)
+{
+    return jobs.with<QString>(server, kAsk, [](ServerJob &job) -> Result<QString> {
+        const Answer persisted = job.link.ask(
+            QStringLiteral("SELECT VARIABLE_VALUE AS value FROM performance_schema.persisted_variables WHERE "
+                           "VARIABLE_NAME = 'skip_replica_start'"));
+        if (persisted.error)
+            return *persisted.error;
+        const ResultSet &row = persisted.sets.first();
+        const QString former = row.isEmpty() ? QString() : row.text(QStringLiteral("value"), 0).toUpper();
+        if (former == u"ON" || former == u"1")
+            return QString();
+        BATON_CHECK(job.link.execute(QStringLiteral("SET PERSIST_ONLY skip_replica_start = ON")));
+        return former.isEmpty() ? QStringLiteral("RESET PERSIST IF EXISTS skip_replica_start")
+                                : QStringLiteral("SET PERSIST_ONLY skip_replica_start = OFF");
+    });
+}
+
+/// If the rebuild fails later, `rejoin` starts a detached server, but would take stopped threads for an operator's wish. An error is
+/// ignored, because the step Attach replaces the source in any case.
+void detachCopy(ServerJobs &jobs, const Step &step, Deadline deadline)
+{
+    const auto detach = [donor = step.other, &clock = jobs.clock(), deadline](ServerJob &job) -> Status {
+        BATON_CHECK(job.look());
+        SqlThreadWatch watch(clock, deadline);
+        return detachMasterHost(job, donor, watch).status;
+    };
+    (void)jobs.with<Done>(step.target, kAsk, detach);
+}
+
 } // namespace
 
 Status readyAsDonor(ServerJobs &jobs, const InstanceKey &donor)
@@ -204,33 +269,25 @@ ServerCredentials credentialsFor(const ServerJobs::Line &server)
 
 StepOutcome cloneFrom(ServerJobs &jobs, const Step &step, const StepOptions &options, Deadline deadline)
 {
-    const Clock &clock = jobs.clock();
-    ServerJobs::Line patient = jobs.lineTo(step.target);
-    patient.options.readTimeoutSeconds = int(std::chrono::duration_cast<std::chrono::seconds>(step.budget).count());
-    const std::unique_ptr<Session> link = patient.connect();
-    const ServerCredentials donor = credentialsFor(jobs.lineTo(step.other));
-    const QString statement = QStringLiteral("CLONE INSTANCE FROM %1@%2:%3 IDENTIFIED BY %4")
-                                  .arg(sqlQuoted(donor.user), sqlQuoted(step.other.host),
-                                       QString::number(step.other.port), sqlQuoted(donor.password));
-    std::future<Copying> pending = std::async(std::launch::async, [&] { return copyAll(*link, statement); });
-    while (pending.wait_for(kPause) != std::future_status::ready) {
-        if (const auto end = endOfPatience(options, step.target, clock, deadline)) {
-            link->canceller()();
-            return failed(*end);
-        }
-    }
-    const Copying copying = pending.get();
-    const Error why = copying.status.ok() ? Error{} : withoutSecret(copying.status.error(), donor.password);
-    if (!copying.hasBegun)
-        return failed(refusal(why));
-    if (why.native == kNotSupervised)
+    if (!options.guard) // no durability policy
+        return copyAndRestart(jobs, step, options, deadline);
+    const QString name = step.target.toString();
+    const Result<QString> undo = skipReplicaStart(jobs, step.target);
+    if (!undo.ok())
         logWarning(
-            QStringLiteral("%1 has all data of %2 and has ended, because nothing there starts it again: start it, "
-                           "and Baton goes on")
-                .arg(step.target.toString(), step.other.toString()));
-    else if (isProofOfLife(why.native))
-        return failed(brokenOff(step.target, why));
-    return awaitRestart(jobs, step, options, deadline);
+            QStringLiteral("%1 will connect to its donor's source when it restarts, because Baton cannot persist "
+                           "skip_replica_start: %2. If that master is replaced meanwhile, stop it first")
+                .arg(name, undo.error().message));
+    StepOutcome outcome = copyAndRestart(jobs, step, options, deadline);
+    if (!undo.ok() || undo->isEmpty())
+        return outcome;
+    if (outcome.status.ok())
+        detachCopy(jobs, step, deadline);
+    const auto restore = [statement = *undo](ServerJob &job) { return job.link.execute(statement); };
+    const bool mayStillRestart = !outcome.status.ok() && outcome.status.error().code == ErrorCode::Timeout;
+    if (mayStillRestart || !jobs.with<Done>(step.target, kAsk, restore).ok())
+        logWarning(QStringLiteral("%1 keeps skip_replica_start=ON. After its clone, run there: %2").arg(name, *undo));
+    return outcome;
 }
 
 StepOutcome awaitCopy(ServerJobs &jobs, const Step &step, const StepOptions &options, Deadline deadline)

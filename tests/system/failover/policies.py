@@ -387,12 +387,33 @@ class StrictClone(Managed):
 
 
 class FailoverDuringClone(Managed):
-    flavors = ("mysql84",)
+    flavors = ("mysql84", "mysql97")
 
-    def test_the_master_is_replaced_and_the_copy_joins_its_successor(self):
+    def broken_replica(self):
         copy = self.sb.node("n3")
+        # With --no-defaults, MySQL ignores what was persisted.
+        copy.argv = [word.replace("--no-defaults", "--defaults-file=/dev/null") for word in copy.argv]
         copy.sql("SET GLOBAL super_read_only = 0; CREATE DATABASE errant")
         self.wait(lambda: self.baton.get(f"instance/{copy.address.replace(':', '/')}")["GtidErrant"], 30, "it has an errant transaction")
+        return copy
+
+    def test_the_copy_does_not_replicate_before_baton_has_seen_it(self):
+        copy = self.broken_replica()
+        with concurrent.futures.ThreadPoolExecutor(1) as people:
+            asked = people.submit(self.said, 0, "rebuild", "-i", copy.address)
+            self.wait(lambda: asked.done() or copy.state == "dead", 120, "it ends with its new data")
+            self.baton.suspend()
+            try:
+                self.sb.fault("n3", "start")
+                self.assertEqual((copy.replica_status().io, semi_sync_of(copy)["slave_status"]), ("No", "OFF"))
+            finally:
+                self.baton.resume()
+            asked.result()
+        self.await_set("n1", "n2", "n3", seconds=60)
+        self.assertEqual(copy.sql("SELECT * FROM performance_schema.persisted_variables"), [])
+
+    def test_the_master_is_replaced_and_the_copy_joins_its_successor(self):
+        copy = self.broken_replica()
         with self.sb.writer(rate=50) as writer, concurrent.futures.ThreadPoolExecutor(1) as people:
             asked = people.submit(self.said, 1, "rebuild", "-i", copy.address)
             # In a sandbox, servers are not restarted by themselves.

@@ -13,6 +13,7 @@ namespace {
 constexpr int kRestarts = 2013; // the connection ends when the copy is there
 constexpr int kNoStarter = 3707;
 constexpr int kCloneFails = 3862;
+constexpr int kLacksPersistPrivilege = 3630;
 
 /// `d` is to become a copy of `b`, a replica. Answers for the clone plugin of both (MySQL manual, "The Clone Plugin").
 struct Copying : ServerStage {
@@ -23,6 +24,8 @@ struct Copying : ServerStage {
     bool hasFile = true;                ///< of the plugin
     QSet<QString> withPlugin;
     QString donors;
+    bool mayPersist = true;
+    QString skipsStart, skipsStartAtCopy; ///< the persisted skip_replica_start of `d`; empty if there is none
 
     Copying() : ServerStage(Flavor::MySQL)
     {
@@ -53,6 +56,8 @@ struct Copying : ServerStage {
             donors = question;
             return done;
         }
+        if (host == u"d" && question.contains(u"skip_replica_start"))
+            return persist(question);
         if (question.startsWith(u"SELECT NOW"))
             return {{oneRow({{u"now"_s, u"2026-03-01 12:00:00"_s}})}, {}};
         if (question.startsWith(u"CLONE INSTANCE FROM 'baton'@'b':3306 IDENTIFIED BY 'sesame'"))
@@ -67,8 +72,18 @@ struct Copying : ServerStage {
         }
         return server();
     }
+    Answer persist(const QString &statement)
+    {
+        if (statement.startsWith(u"SELECT"))
+            return {{skipsStart.isEmpty() ? ResultSet() : oneRow({{u"value"_s, skipsStart}})}, {}};
+        if (!mayPersist)
+            return {{}, ScriptedSession::error(kLacksPersistPrivilege)};
+        skipsStart = statement.startsWith(u"SET PERSIST_ONLY") ? statement.section(u' ', -1) : QString();
+        return {{ResultSet()}, {}};
+    }
     Answer copy(const QString &host)
     {
+        skipsStartAtCopy = skipsStart;
         const bool isReady = withPlugin.contains(host) && withPlugin.contains(u"b"_s) && donors.endsWith(u"'b:3306'")
             && !fleet.state(host).isOn(u"super_read_only"_s);
         if (!isReady)
@@ -81,6 +96,14 @@ struct Copying : ServerStage {
                 d.variables = d.configured;
             });
         return {{}, Error{errorCodeOf(error), u"near IDENTIFIED BY 'sesame'"_s, error}};
+    }
+};
+
+/// The same under a durability policy.
+struct ManagedCopying : Copying {
+    ManagedCopying()
+    {
+        options.guard = [](const Instance &) { return false; };
     }
 };
 
@@ -100,6 +123,7 @@ private Q_SLOTS:
         QCOMPARE(stage.fleet.state(u"d"_s).executed, stage.fleet.state(u"b"_s).executed);
         QVERIFY2(stage.fleet.state(u"b"_s).isOn(u"super_read_only"_s),
                  "the plugin is installed, and it is closed again");
+        QCOMPARE(stage.skipsStartAtCopy, QString());
     }
 
     void aServerThatTakesWritesKeepsItsData()
@@ -158,6 +182,45 @@ private Q_SLOTS:
             QVERIFY(stage.undo().status.ok());
             QVERIFY(stage.fleet.state(u"d"_s).isOn(u"super_read_only"_s));
         }
+    }
+
+    void underAPolicyACloneStartsWithoutReplication_data()
+    {
+        QTest::addColumn<QString>("persisted");
+        QTest::addColumn<int>("error");
+        for (const char *persisted : {"", "ON", "OFF"}) {
+            QTest::addRow("copied, persisted '%s'", persisted) << QString::fromLatin1(persisted) << kRestarts;
+            QTest::addRow("failed, persisted '%s'", persisted) << QString::fromLatin1(persisted) << kCloneFails;
+        }
+    }
+    void underAPolicyACloneStartsWithoutReplication()
+    {
+        QFETCH(QString, persisted);
+        QFETCH(int, error);
+        ManagedCopying stage;
+        stage.error = error;
+        stage.skipsStart = persisted;
+        QCOMPARE(stage.run(StepKind::Clone, u"d"_s, u"b"_s).status.ok(), error == kRestarts);
+        QCOMPARE(stage.skipsStartAtCopy, u"ON"_s);
+        QCOMPARE(stage.skipsStart, persisted);
+    }
+
+    void aCloneThatOutlastsBatonStillStartsWithoutReplication()
+    {
+        ManagedCopying stage;
+        stage.states = {u"In Progress"_s};
+        stage.options.isEnding = [] { return true; };
+        QVERIFY(!stage.run(StepKind::Clone, u"d"_s, u"b"_s).status.ok());
+        QCOMPARE(stage.skipsStart, u"ON"_s);
+    }
+
+    /// The grants of earlier releases lack the privilege.
+    void aCloneGoesOnIfNothingCanBePersisted()
+    {
+        ManagedCopying stage;
+        stage.mayPersist = false;
+        QVERIFY(stage.run(StepKind::Clone, u"d"_s, u"b"_s).status.ok());
+        QCOMPARE(stage.heard(u"d"_s).filter(u"RESET PERSIST"_s), QStringList());
     }
 
     /// It has the donor's accounts now.
