@@ -177,7 +177,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"drain-alone", u"Afterwards %1 commits alone. The cluster is not protected, and Baton does not replace its master."},
     {u"drain-no-candidate", u"Afterwards no replica could take over from %1."},
     {u"drain-one-site", u"Afterwards only replicas in the data centre of %1 acknowledge, so Baton cannot fail over if that one is lost."},
-    {u"drain-my-cnf", u"Unless the my.cnf of %1 has rpl_semi_sync_slave_enabled=OFF, it acknowledges for a moment after its restart. "
+    {u"drain-my-cnf", u"Unless the my.cnf of %1 has %2=OFF, it acknowledges for a moment after its restart. "
         "If the master fails just then, the failover may be refused or lose commits."},
     {u"drain-starts-writable", u"%1 starts writable. Set read_only=ON in its my.cnf before you restart it."},
     {u"drain-unplaced-nodes", u"Baton does not know the data centre of its own hosts %1, and assumes that they stay up."},

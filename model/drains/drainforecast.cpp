@@ -225,8 +225,12 @@ private:
         const ClusterPtr after = cluster();
         for (const InstanceKey &key : std::as_const(m_result.servers)) {
             const ServerPtr server = after->find(key);
-            if (server && hasSemiSyncSource(*after, *server) && !canPersistSemiSync(*server))
-                m_result.notes.append({u"drain-my-cnf", {key.toString()}});
+            // SET PERSIST is no remedy, because MySQL applies the value only after the IO thread has started.
+            if (server && hasSemiSyncSource(*after, *server)) {
+                const QString variable = server->instance.semiSync.sourceWords ? u"rpl_semi_sync_replica_enabled"_s
+                                                                               : u"rpl_semi_sync_slave_enabled"_s;
+                m_result.notes.append({u"drain-my-cnf", {key.toString(), variable}});
+            }
             if (server && server->observation.past.startsWritable)
                 m_result.notes.append({u"drain-starts-writable", {key.toString()}});
             else if (server && key == m_before->master()->key())
@@ -297,11 +301,6 @@ bool canAcknowledgeInstead(const Server &replica, const Server &master, const Po
     return replica.observation.valid() && replica.instance.replication.ioThread == ThreadState::Running
         && replica.instance.replication.lastSqlErrno == 0
         && mayAcknowledge(replica, master, *durabilityOf(master), policy);
-}
-
-bool canPersistSemiSync(const Server &server)
-{
-    return server.instance.version.isMySqlFamily() && server.instance.version.isAtLeast(8, 0);
 }
 
 bool hasSemiSyncSource(const Cluster &cluster, const Server &server)

@@ -24,8 +24,6 @@ QSet<InstanceKey> serversGoingOff(const Drain &drain, const QList<Drain> &all, c
 
 /// Whether it could acknowledge in the place of a drained replica.
 bool canAcknowledgeInstead(const Server &replica, const Server &master, const Policy &policy);
-/// Whether it can be told not to acknowledge after its restart.
-bool canPersistSemiSync(const Server &server);
 /// Whether it is a replica whose acknowledgements a source would count, now or once a durability policy is protected again.
 bool hasSemiSyncSource(const Cluster &cluster, const Server &server);
 

@@ -220,17 +220,11 @@ private:
     Wording awaitSemiSync()
     {
         for (const ServerPtr &server : std::as_const(m_servers)) {
-            if (!server->observation.valid() || !hasSemiSyncSource(m_cluster, *server))
-                continue;
-            const bool isEnabled = server->instance.semiSync.replicaEnabled;
-            const bool needsPersisting = canPersistSemiSync(*server) && !m_view.persisted.contains(server->key());
-            if (!isEnabled && !needsPersisting)
+            if (!server->observation.valid() || !hasSemiSyncSource(m_cluster, *server)
+                || !server->instance.semiSync.replicaEnabled)
                 continue;
             if (isInDrain(*server))
-                m_round.actions.append(
-                    {isEnabled ? DrainAction::Kind::StopAcknowledging : DrainAction::Kind::PersistSemiSyncOff,
-                     {{}, server->key()},
-                     m_drain.id});
+                m_round.actions.append({DrainAction::Kind::StopAcknowledging, {{}, server->key()}, m_drain.id});
             return {u"drain-acknowledges", {server->key().toString()}};
         }
         return {};
@@ -341,8 +335,7 @@ QList<DrainAction> restoringActions(const DrainView &view)
     QList<DrainAction> actions;
     for (const ServerPtr &server : view.fleet.servers) {
         const InstanceKey &key = server->key();
-        const bool wasChanged =
-            !tagValueOf(*server, kWasAcknowledgingTag).isEmpty() || !tagValueOf(*server, kPersistedTag).isEmpty();
+        const bool wasChanged = !tagValueOf(*server, kWasAcknowledgingTag).isEmpty();
         if (wasChanged && !isInDrain(*server) && server->observation.valid() && !view.busy.contains(key)
             && !view.refusals.contains(key))
             actions.append({DrainAction::Kind::RestoreSemiSync, {{}, key}});

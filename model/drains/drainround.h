@@ -19,7 +19,6 @@ struct DrainView {
     QSet<InstanceKey> busy{};               ///< the servers of open plans, and of actions that run
     QHash<InstanceKey, qint64> jobs{};      ///< the active job of each server that has one
     QHash<InstanceKey, QString> refusals{}; ///< of recent actions, by DrainAction::order.server
-    QSet<InstanceKey> persisted{};          ///< where this leader has carried out PersistSemiSyncOff
     /// Why a proxy or store may not lead to the cluster's master; empty if all do.
     std::function<QString(const Cluster &)> wrongRoute = [](const Cluster &) { return QString(); };
     /// Whether a proxy or store may have the server as a reader of that cluster.
@@ -34,11 +33,10 @@ struct DrainView {
 
 struct DrainAction {
     enum class Kind {
-        Move,               ///< a switchover or relocation. If it fails, the drain stops
-        StopAcknowledging,  ///< put kWasAcknowledgingTag, and switch the replica side of semi-sync off
-        PersistSemiSyncOff, ///< put kPersistedTag, and persist that
-        RestoreSemiSync,    ///< take both back, and remove the tags
-        HandOver,           ///< let another node lead
+        Move,              ///< a switchover or relocation. If it fails, the drain stops
+        StopAcknowledging, ///< put kWasAcknowledgingTag, and switch the replica side of semi-sync off
+        RestoreSemiSync,   ///< switch it on again, and remove the tag
+        HandOver,          ///< let another node lead
     };
     Kind kind = Kind::Move;
     ChangeOrder order{}; ///< its `server` is that of any action but HandOver

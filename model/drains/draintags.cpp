@@ -100,9 +100,9 @@ QList<TagChange> drainTagChanges(const QList<DrainStatus> &drains, const FleetSn
 bool hasDrainTags(const Server &server)
 {
     return !server.marks.tags.isEmpty()
-        && std::ranges::any_of(std::array{kDrainTag, kUnprotectedTag, kDrainedFromTag, kMissedSwitchoverTag,
-                                          kWasAcknowledgingTag, kPersistedTag},
-                               [&server](QStringView tag) { return server.marks.tags.contains(tag.toString()); });
+        && std::ranges::any_of(
+            std::array{kDrainTag, kUnprotectedTag, kDrainedFromTag, kMissedSwitchoverTag, kWasAcknowledgingTag},
+            [&server](QStringView tag) { return server.marks.tags.contains(tag.toString()); });
 }
 
 } // namespace baton

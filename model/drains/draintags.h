@@ -9,8 +9,6 @@ namespace baton {
 
 /// The drain has switched off the replica side of semi-sync here, which Baton does not manage in this cluster.
 constexpr QStringView kWasAcknowledgingTag = u"baton-was-acknowledging";
-/// The drain has persisted that side as off. The value is the one that was persisted before, or `none`.
-constexpr QStringView kPersistedTag = u"baton-persisted-semi-sync";
 
 struct TagChange {
     InstanceKey server;

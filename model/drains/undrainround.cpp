@@ -66,7 +66,7 @@ Wording awaitService(const Cluster &cluster, const Server &server, const DrainVi
     const ServerPtr master = cluster.master();
     if (view.refusals.contains(server.key()))
         return {u"remedy", {view.refusals.value(server.key())}};
-    if (!tagValueOf(server, kWasAcknowledgingTag).isEmpty() || !tagValueOf(server, kPersistedTag).isEmpty())
+    if (!tagValueOf(server, kWasAcknowledgingTag).isEmpty())
         return {u"undrain-semi-sync", name};
     if (awaitsPolicy(cluster, server, view.rules.policy))
         return {u"drain-awaits-protection"};

@@ -37,5 +37,4 @@ baton_add_library(baton_steps
     sessions/lockholders.cpp
     replication/sqlthreadwatch.cpp
     sessions/waitingcommits.cpp
-    writes/startupsemisync.cpp
   LINK baton_discovery)

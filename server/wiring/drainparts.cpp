@@ -135,7 +135,6 @@ DrainRunner::Parts Services::drainRunnerParts(const QString &nodeHost)
             [this, nodeHost](DrainView &view) { return completeDrainView(*this, nodeHost, view); },
             [this](const QList<InstanceKey> &keys) { watch.awaitSeen(keys, clock.now()); },
             [this] { (void)backendSync.catchUp({}); },
-            [this](const InstanceKey &key) { return quickLink(key); },
             [this](const QString &member) { return raft ? raft->yieldTo(member) : leadership.reelect(); },
             [this, nodeHost](const QList<DrainStatus> &drains) {
                 publisher.setDrainedHosts(drains.isEmpty() ? QStringList()

@@ -327,8 +327,6 @@ Answer selectFrom(const MemoryServer &server, const QString &items, const QStrin
 {
     if (from == u"mysql.user" && items == u"User AS account")
         return done(row({{u"account"_s, u"repl"_s}}));
-    if (from == u"performance_schema.persisted_variables" && server.persistedSemiSync)
-        return done(row({{u"VARIABLE_VALUE"_s, *server.persistedSemiSync}}));
     if (from == u"information_schema.EVENTS")
         return done(eventsOf(server));
     if (from == u"information_schema.USER_PRIVILEGES")
@@ -538,8 +536,6 @@ Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &s
         return select(server, others, m.captured(1));
     if (statement.startsWith(u"SHOW "))
         return show(server, others, statement);
-    if (!server.isMariaDb() && server.persistSemiSync(statement))
-        return done();
     if (const auto m = matched(u"^SET GLOBAL (\\w+) *= *(.*)$"_s, statement); m.hasMatch())
         return setGlobal(server, m.captured(1).toLower(), unquoted(m.captured(2)));
     if (const auto m = matched(with("^(START|STOP) %1 ?(\\w*)$", words.replica), statement); m.hasMatch())

@@ -134,8 +134,6 @@ void MemoryFleet::start(const QString &host)
         ++server.restarts;
         server.hangs = false;
         server.variables = server.configured;
-        if (server.persistedSemiSync)
-            server.variables[u"rpl_semi_sync_replica_enabled"_s] = *server.persistedSemiSync;
         server.isLocked = false;
         server.stopReplication(true, true);
         if (server.link.exists())

@@ -134,18 +134,6 @@ bool MemoryServer::mayAcknowledge() const
     return isOn(semiSync(*this, &SemiSyncWords::replicaEnabled));
 }
 
-bool MemoryServer::persistSemiSync(const QString &statement)
-{
-    const QString name = u"rpl_semi_sync_replica_enabled"_s;
-    if (statement.startsWith(u"SET PERSIST %1 = "_s.arg(name)))
-        persistedSemiSync = variables[name] = statement.section(u' ', -1);
-    else if (statement == u"RESET PERSIST IF EXISTS "_s + name)
-        persistedSemiSync.reset();
-    else
-        return false;
-    return true;
-}
-
 void MemoryServer::commit()
 {
     const GtidSet::Origin self{uuid, {}};

@@ -84,12 +84,11 @@ struct MemoryServer {
     std::map<QString, Link> otherLinks; ///< by channel: to sources that have nothing to send
     /// What its state and its links say in these columns, whatever the model knows; by the names of its family.
     std::map<QString, QString> says;
-    bool isGaleraNode = false;                ///< the only node of its cluster
-    std::weak_ptr<void> promotionLock;        ///< Baton's user lock, owned by the session that holds it
-    bool isLocked = false;                    ///< a session has locked all tables, so that nothing is written
-    std::map<QString, QString> variables;     ///< global ones that can be set, by name in lower case
-    std::map<QString, QString> configured;    ///< what a restart sets them to
-    std::optional<QString> persistedSemiSync; ///< of the replica's side, by SET PERSIST; it wins over `configured`
+    bool isGaleraNode = false;             ///< the only node of its cluster
+    std::weak_ptr<void> promotionLock;     ///< Baton's user lock, owned by the session that holds it
+    bool isLocked = false;                 ///< a session has locked all tables, so that nothing is written
+    std::map<QString, QString> variables;  ///< global ones that can be set, by name in lower case
+    std::map<QString, QString> configured; ///< what a restart sets them to
 
     /// Of the event scheduler. What changes one stays on its server.
     struct Event {
@@ -114,8 +113,6 @@ struct MemoryServer {
     /// It acknowledges from the next start of its receiver on, also after a restart.
     void acknowledge();
 
-    /// Carries out SET PERSIST or RESET PERSIST of the replica's side; false for any other statement.
-    bool persistSemiSync(const QString &statement);
     /// A transaction of a client.
     void commit();
     /// One from its source.

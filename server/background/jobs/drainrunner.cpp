@@ -4,7 +4,6 @@
 
 #include "model/drains/draintags.h"
 #include "model/topology/drainedservers.h"
-#include "server/steps/writes/startupsemisync.h"
 #include "server/usecases/marking.h"
 
 namespace baton {
@@ -40,8 +39,6 @@ void DrainRunner::noteLeaderChange()
 {
     m_parts.book.follow(false);
     m_leadsSince = m_parts.clock.now();
-    const std::lock_guard lock(m_mutex);
-    m_persisted.clear(); // another leader may undrain them
 }
 
 void DrainRunner::tick(bool leads)
@@ -71,9 +68,6 @@ void DrainRunner::addOwnKnowledge(DrainView &view)
     m_refusals.removeIf([now = m_parts.clock.now()](const auto &one) { return one.value().until < now; });
     for (const auto &[key, refusal] : m_refusals.asKeyValueRange())
         view.refusals.insert(key, refusal.why);
-    m_persisted.removeIf(
-        [&view](const InstanceKey &key) { return !view.fleet.find(key) || !isInDrain(*view.fleet.find(key)); });
-    view.persisted = m_persisted;
 }
 
 /// A failure ends the round, and the next one begins anew. BackendSync reports a backend that is down.
@@ -157,9 +151,7 @@ Status DrainRunner::carryOut(const DrainAction &action)
         return Done{};
     if (action.kind == Move)
         return move(action);
-    if (action.kind == StopAcknowledging)
-        return stopAcknowledging(server->key());
-    return action.kind == PersistSemiSyncOff ? persistSemiSyncOff(*server) : restoreSemiSync(*server);
+    return action.kind == StopAcknowledging ? stopAcknowledging(server->key()) : restoreSemiSync(server->key());
 }
 
 /// An error is a refusal, after which nothing has changed.
@@ -193,36 +185,8 @@ Status DrainRunner::stopAcknowledging(const InstanceKey &key)
     return m_parts.changes.carryOut(automaticOrder(Orderer::Baton, u"disable-semi-sync-replica"_s, key), {}, {}).status;
 }
 
-Status DrainRunner::persistSemiSyncOff(const Server &server)
+Status DrainRunner::restoreSemiSync(const InstanceKey &key)
 {
-    const InstanceKey &key = server.key();
-    const bool sourceWords = server.instance.semiSync.sourceWords;
-    const std::unique_ptr<Session> session = m_parts.connect(key);
-    const auto persist = [&]() -> Status {
-        BATON_TRY(noted, m_parts.marking.book().tagValue(key, kPersistedTag.toString()));
-        BATON_TRY(former, persistedReplicaSemiSync(*session, sourceWords));
-        if (former == u"OFF")
-            return Done{};
-        if (!noted)
-            BATON_CHECK(m_parts.marking.putTag(kByDrain.toString(), key, {kPersistedTag.toString(), former, true}));
-        return persistReplicaSemiSync(*session, sourceWords, u"OFF"_s);
-    };
-    if (const Status done = persist(); !done)
-        return done.error().within(u"Baton cannot keep %1 from acknowledging after a restart"_s.arg(key.toString()));
-    const std::lock_guard lock(m_mutex);
-    m_persisted << key;
-    return Done{};
-}
-
-Status DrainRunner::restoreSemiSync(const Server &server)
-{
-    const InstanceKey &key = server.key();
-    if (const QString former = tagValueOf(server, kPersistedTag); !former.isEmpty()) {
-        BATON_CHECK(persistReplicaSemiSync(*m_parts.connect(key), server.instance.semiSync.sourceWords, former));
-        BATON_CHECK(m_parts.marking.untag(kByDrain.toString(), key, {kPersistedTag.toString(), {}}));
-    }
-    if (tagValueOf(server, kWasAcknowledgingTag).isEmpty())
-        return Done{};
     const Status enabled =
         m_parts.changes.carryOut(automaticOrder(Orderer::Baton, u"enable-semi-sync-replica"_s, key), {}, {}).status;
     if (!enabled && enabled.error().reason.code != u"semi-sync-managed") // a policy has begun since

@@ -4,7 +4,6 @@
 
 #include "model/drains/drainround.h"
 #include "server/core/workerpool.h"
-#include "server/mysql/session.h"
 #include "server/usecases/drainbook.h"
 #include "server/usecases/ports.h"
 
@@ -30,7 +29,6 @@ public:
         std::function<Status(DrainView &)> complete;
         std::function<void(const QList<InstanceKey> &)> lookAgain; ///< probes them, and waits for the results
         std::function<void()> showTags;                            ///< returns when the fleet has the stored ones
-        std::function<std::unique_ptr<Session>(const InstanceKey &)> connect;
         std::function<Status(const QString &member)> handOver;
         std::function<void(const QList<DrainStatus> &)> tellPublisher; ///< at each tick, with those that have not ended
     };
@@ -57,17 +55,15 @@ private:
     Status carryOut(const DrainAction &action);
     Status move(const DrainAction &action);
     Status stopAcknowledging(const InstanceKey &key);
-    Status persistSemiSyncOff(const Server &server);
-    Status restoreSemiSync(const Server &server);
+    Status restoreSemiSync(const InstanceKey &key);
 
     const Parts m_parts;
     std::atomic<Mono> m_leadsSince{m_parts.clock.now()};
     std::atomic<bool> m_isStopping{false};
     std::atomic<bool> m_isInRound{false};
-    std::mutex m_mutex;                     ///< guards the next three
-    QSet<InstanceKey> m_busy;               ///< the servers of the actions that run
-    QHash<InstanceKey, Refusal> m_refusals; ///< the action is tried again when this has expired
-    QSet<InstanceKey> m_persisted;
+    std::mutex m_mutex;                                   ///< guards the next three
+    QSet<InstanceKey> m_busy;                             ///< the servers of the actions that run
+    QHash<InstanceKey, Refusal> m_refusals;               ///< the action is tried again when this has expired
     WorkerPool m_pool{2 * Drain::kMostParallel, "drain"}; ///< last: its work uses everything above
 };
 

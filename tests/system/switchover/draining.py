@@ -10,11 +10,7 @@ from sandbox.flavours import flavour
 from .. import servers
 from ..raft.electing import Grouped
 from ..setup.verbs import LIMIT, WithVerbs
-
-
-def acknowledges(node) -> bool:
-    return any(row["Value"] == "ON" for row in node.sql("SHOW GLOBAL VARIABLES WHERE Variable_name IN "
-                                                        "('rpl_semi_sync_slave_enabled', 'rpl_semi_sync_replica_enabled')"))
+from .enforcing import acknowledges
 
 
 class Draining(WithVerbs):
@@ -25,18 +21,13 @@ class Draining(WithVerbs):
         old.fault("stop")
         self.await_output("drained", "status", "shop")
         self.verb(0, "status", "shop")
-        # With --no-defaults, MySQL ignores what was persisted.
-        old.argv = [word.replace("--no-defaults", "--defaults-file=/dev/null") for word in old.argv]
         old.fault("start")
-        if not self.kind.name.startswith("mariadb"):
-            self.assertFalse(acknowledges(old), "the persisted setting has not survived the restart")
+        self.wait(lambda: not acknowledges(old), 30, "it has stopped acknowledging again")
         old.sql(f"START {self.kind.replica_word}")
         self.verb(0, "undrain", old.address, "--yes")
         master = self.settled()
         self.await_set(master.name, *(node.name for node in self.sb.nodes if node is not master))
         self.assertIsNot(master, old)
-        if not self.kind.name.startswith("mariadb"):
-            self.assertFalse(old.sql("SELECT 1 FROM performance_schema.persisted_variables WHERE variable_name LIKE 'rpl_semi%'"))
 
     def test_a_replica_that_was_off_follows_the_new_master_while_the_old_one_is_off(self):
         old, new, late = self.sb.nodes

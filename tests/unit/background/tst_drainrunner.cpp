@@ -5,7 +5,6 @@
 #include "server/background/jobs/drainrunner.h"
 #include "server/usecases/marking.h"
 #include "tests/support/latch.h"
-#include "tests/support/scriptedsession.h"
 #include "tests/unit/background/storeddrains.h"
 
 using namespace baton;
@@ -14,23 +13,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A leader whose rounds run one by one, and whose changes and statements are only noted.
+/// A leader whose rounds run one by one, and whose changes are only noted.
 struct DrainLeader final : StoredDrains, ChangesByHand {
-    struct Link final : Session {
-        explicit Link(DrainLeader &owner) : leader(owner) {}
-        Answer ask(const QString &statement) override { return leader.server.ask(statement); }
-        Status execute(const QString &statement) override
-        {
-            leader.note(statement);
-            return Done{};
-        }
-        std::optional<std::chrono::steady_clock::time_point> opened() const override { return {}; }
-        DrainLeader &leader;
-    };
-
     Result<Plan> plan = Plan();
     ChangeEnd end;
-    ScriptedSession server;
     std::function<void()> duringChange = [] {}, beforeActions = [] {};
     Latch sawAction; ///< a round has begun while an action ran
     std::mutex mutex;
@@ -49,7 +35,6 @@ struct DrainLeader final : StoredDrains, ChangesByHand {
                             beforeActions();
                             look();
                         },
-                        [this](const InstanceKey &) { return std::make_unique<Link>(*this); },
                         [this](const QString &member) {
                             note(u"hand over to "_s + member);
                             return Done{};
@@ -137,17 +122,16 @@ struct DrainLeader final : StoredDrains, ChangesByHand {
         return json[u"reasons"][0].toString();
     }
     /// `a` is about to be kept from acknowledging.
-    void drainSemiSyncReplica(bool acknowledges)
+    void drainSemiSyncReplica()
     {
         for (const QString &name : {u"m"_s, u"a"_s, u"b"_s}) {
             SemiSync &semiSync = fleet.find(name).server().instance.semiSync;
             semiSync.available = true;
             semiSync.masterEnabled = name == u"m";
-            semiSync.replicaEnabled = semiSync.replicaStatus = name == u"b" || (name == u"a" && acknowledges);
+            semiSync.replicaEnabled = semiSync.replicaStatus = name != u"m";
         }
         beginDrain(u"a"_s);
     }
-    void hasPersisted(const QString &value) { server.then({oneRow({{u"VARIABLE_VALUE"_s, value}})}); }
 };
 
 struct DrainMoveCase {
@@ -193,7 +177,6 @@ class TstDrainRunner : public QObject
     Q_OBJECT
 
     const QString m_switchover = u"graceful-master-takeover-auto -i m:3306 -d a:3306 as previewed, by anna (drain 1)"_s;
-    const QString m_persistOff = u"SET PERSIST rpl_semi_sync_slave_enabled = OFF"_s;
     const QString m_enable = u"enable-semi-sync-replica -i a:3306"_s;
 
     static int roundsOfOneTick(void (*arrange)(DrainLeader &), bool leads = true)
@@ -322,48 +305,17 @@ private Q_SLOTS:
         QCOMPARE(leader.round(), u"hand over to b:10008"_s);
     }
 
-    void semiSyncIsSwitchedOffPersistedAndRestored()
+    void semiSyncIsSwitchedOffAndRestored()
     {
         DrainLeader leader;
-        leader.drainSemiSyncReplica(true);
+        leader.drainSemiSyncReplica();
         QCOMPARE(leader.round(), u"disable-semi-sync-replica -i a:3306"_s);
         leader.fleet.find(u"a"_s).server().instance.semiSync.replicaEnabled = false;
-        leader.hasPersisted(u"ON"_s);
-        QCOMPARE(leader.round(), m_persistOff);
         QCOMPARE(leader.round() + leader.round(), QString());
         QCOMPARE(leader.list(), u"1 a safe"_s);
         leader.beginUndrain(u"a"_s);
-        QCOMPARE(leader.round(), u"SET PERSIST rpl_semi_sync_slave_enabled = ON; "_s + m_enable);
-        QCOMPARE(leader.tagOf(u"a"_s, kPersistedTag) + leader.tagOf(u"a"_s, kWasAcknowledgingTag), QString());
-        leader.hasPersisted(u"ON"_s);
-        leader.beginDrain(u"a"_s);
-        QCOMPARE(leader.round(), m_persistOff);
-    }
-
-    void aNewLeaderPersistsAgainAndKeepsTheFirstValue()
-    {
-        DrainLeader leader;
-        leader.drainSemiSyncReplica(false);
-        leader.server.then({});
-        QCOMPARE(leader.round(), m_persistOff);
-        leader.runner.noteLeaderChange();
-        leader.clock.pass(5s);
-        leader.hasPersisted(u"ON"_s);
-        QCOMPARE(leader.round(), m_persistOff);
-        leader.beginUndrain(u"a"_s);
-        QCOMPARE(leader.round(), u"RESET PERSIST IF EXISTS rpl_semi_sync_slave_enabled"_s);
-    }
-
-    void aSettingThatCannotBeReadBlocksAndOneThatIsOffStays()
-    {
-        DrainLeader leader;
-        leader.drainSemiSyncReplica(false);
-        QCOMPARE(leader.round() + leader.round(), QString());
-        QCOMPARE(leader.reason(), u"main: Baton cannot keep a:3306 from acknowledging after a restart: error 2006."_s);
-        leader.clock.pass(11s);
-        leader.hasPersisted(u"OFF"_s);
-        QCOMPARE(leader.round() + leader.round() + leader.round(), QString());
-        QCOMPARE(leader.list() + leader.tagOf(u"a"_s, kPersistedTag), u"1 a safe"_s);
+        QCOMPARE(leader.round(), m_enable);
+        QCOMPARE(leader.tagOf(u"a"_s, kWasAcknowledgingTag), QString());
     }
 
     void restoringIsRepeatedUnlessAPolicyHasBegun()

@@ -22,7 +22,7 @@ QList<DrainAction> playDrainRound(DrainedShop &shop, Duration time = {})
 
 QString drainActionText(const DrainAction &action)
 {
-    const QStringList kinds{u"move"_s, u"stop acknowledging"_s, u"persist"_s, u"restore"_s, u"hand over"_s};
+    const QStringList kinds{u"move"_s, u"stop acknowledging"_s, u"restore"_s, u"hand over"_s};
     const ChangeOrder &order = action.order;
     return QStringList{kinds.at(int(action.kind)), order.server.host, order.destination.host, order.value,
                        action.member}
@@ -95,7 +95,6 @@ void drainUnderPolicy(DrainedShop &shop)
     shop.protect();
     shop.record->replicas.remove(keyOf(a));
     shop.acknowledges(a, false);
-    shop.view.persisted << keyOf(a);
 }
 
 void drainLeader(DrainedShop &shop)
@@ -190,10 +189,8 @@ constexpr auto kDrainWaits = std::to_array<DrainCase>({
     {"it acknowledges without a policy", "draining; [drain-acknowledges a]; stop acknowledging a", [](DrainedShop &s) { drainReplica(s); s.useSemiSync(); }},
     {"its tag comes first", "draining; [drain-acknowledges a]", [](DrainedShop &s) { s.useSemiSync(); }},
     {"it is down", "ready; [done]", [](DrainedShop &s) { drainReplica(s); s.useSemiSync(); s.fleet.find(a).fails(); }},
-    {"it would acknowledge after a restart", "draining; [drain-acknowledges a]; persist a",
-     [](DrainedShop &s) { drainUnderPolicy(s); s.view.persisted.clear(); }},
     {"only other servers are restored", "ready; [done]; restore b",
-     [](DrainedShop &s) { drainReplica(s); s.tag(a, kPersistedTag, u"ON"_s); s.tag(b, kPersistedTag, u"ON"_s); }},
+     [](DrainedShop &s) { drainReplica(s); s.tag(a, kWasAcknowledgingTag, u"1"_s); s.tag(b, kWasAcknowledgingTag, u"1"_s); }},
 
     {"it is a reader", "draining; [drain-reader a]", [](DrainedShop &s) { publishAsReader(s, true); }},
     {"its sessions go on", "draining; [drain-sessions]", [](DrainedShop &s) { publishAsReader(s, false); playDrainRound(s, 9s); }},
@@ -228,7 +225,7 @@ constexpr auto kUndrainWaits = std::to_array<DrainCase>({
     {"it need not reach later writes", "ended; [done]",
      [](DrainedShop &s) { s.is(a).lagSeconds = 11; playDrainRound(s); s.is(a).lagSeconds = 0; s.is(m).binlog = {u"bin.000002"_s, 4}; }},
     {"its semi-sync is not restored", "returning; [undrain-semi-sync a]; restore a", [](DrainedShop &s) { s.tag(a, kWasAcknowledgingTag, u"1"_s); }},
-    {"that was refused", "returning; [remedy no]", [](DrainedShop &s) { s.tag(a, kPersistedTag, u"ON"_s); s.view.refusals[keyOf(a)] = u"no"_s; }},
+    {"that was refused", "returning; [remedy no]", [](DrainedShop &s) { s.tag(a, kWasAcknowledgingTag, u"1"_s); s.view.refusals[keyOf(a)] = u"no"_s; }},
     {"the policy has it back", "ended; [done]", [](DrainedShop &s) { s.protect(); }},
     {"not since its restart", "returning; [drain-awaits-protection]", [](DrainedShop &s) { s.protect(); s.record->replicas.remove(keyOf(a)); }},
     {"the master is still alone", "returning; [drain-awaits-protection]", [](DrainedShop &s) { s.protect(); s.record->phase = DurabilityPhase::Alone; }},

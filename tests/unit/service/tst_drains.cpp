@@ -69,25 +69,24 @@ private Q_SLOTS:
         QCOMPARE(site.service->becomes(u"e1<e2 e2* e3<e2"_s), u"e1<e2 e2* e3<e2"_s);
         QVERIFY(readersOf(site, u"e2"_s).contains(u"e1"));
         QVERIFY(site.service->until([&] { return site.servers.state(u"e1"_s).mayAcknowledge(); }));
-        QVERIFY(!site.servers.state(u"e1"_s).persistedSemiSync);
         QVERIFY(site.service->until([&] {
             return site.service->watch.fleet()->find({u"e1"_s, 3306})->marks.tags.isEmpty();
         }));
         QCOMPARE(site.pages(), QStringList());
     }
 
-    void aDrainedReplicaDoesNotAcknowledgeAfterItsRestart()
+    void aDrainedReplicaStopsAcknowledgingAgainAfterItsRestart()
     {
         DrainSite site(u"e1 e2 e3"_s, DurabilityPolicy::Lossless,
                        [](DrainSite &made) { made.servers.with(u"e3"_s, &MemoryServer::acknowledge); });
-        const bool canPersist = flavorOfRun() == Flavor::MySQL;
-        QCOMPARE(site.book().preview(DrainSite::orderOf(u"e3"_s))->value(u"text").toString().contains(u"my.cnf"),
-                 !canPersist);
+        const QString line = flavorOfRun() == Flavor::MySQL ? u"rpl_semi_sync_replica_enabled=OFF"_s
+                                                            : u"rpl_semi_sync_slave_enabled=OFF"_s;
+        QVERIFY(site.book().preview(DrainSite::orderOf(u"e3"_s))->value(u"text").toString().contains(line));
         QCOMPARE(site.drain(u"e3"_s), u"safe"_s);
         site.servers.kill(u"e3"_s);
         VirtualTime::pass(10s);
         site.servers.start(u"e3"_s);
-        QCOMPARE(site.servers.state(u"e3"_s).mayAcknowledge(), !canPersist);
+        QVERIFY(site.servers.state(u"e3"_s).mayAcknowledge());
         VirtualTime::pass(15s);
         QVERIFY(!site.servers.state(u"e3"_s).mayAcknowledge());
         QCOMPARE(site.outcome(u"e3"_s), u"safe"_s);
