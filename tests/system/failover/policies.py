@@ -6,6 +6,8 @@ import concurrent.futures
 import contextlib
 import json
 
+import pymysql
+
 from harness.receiver import Receiver
 from sandbox.writer import Writer, now
 
@@ -236,8 +238,11 @@ class BinlogNumbers(Managed):
         self.pass_the_number()
         for node in self.sb.nodes[1:]:
             node.fault("hang")
-        self.sb.master.sql("CREATE DATABASE on_no_replica", timeout=20)
-        self.sb.fault("n1", "kill9")
+        if self.kind.name == "mariadb105":  # it crashes with a failed assertion where the others do not wait
+            self.assertRaises(pymysql.OperationalError, self.sb.master.sql, "CREATE DATABASE on_no_replica", timeout=20)
+        else:
+            self.sb.master.sql("CREATE DATABASE on_no_replica", timeout=20)
+            self.sb.fault("n1", "kill9")
         for node in self.sb.nodes[1:]:
             node.fault("resume")
         self.await_refusal("binary log 999999")
