@@ -15,6 +15,7 @@ import tempfile
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
 
 from sandbox import CannotBeHad, Sandbox  # noqa: E402  the path is set above
+from sandbox.flavours import flavour  # noqa: E402
 
 ACCOUNT = ("compat", "compat")
 # What a migrated backend begins with.
@@ -80,6 +81,7 @@ class Server:
     """A database for each case that runs at a time, on one sandboxed server; emptied between cases."""
 
     def __init__(self, flavor: str, baton: str, jobs: int, migrate) -> None:
+        flavour(flavor).fetch(print)
         self._sandbox = Sandbox.up(f"compat-{flavor}", flavor=flavor, nodes=1, baton=baton, replace=True)
         self._node = self._sandbox.master
         user, password = ACCOUNT
