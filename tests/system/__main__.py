@@ -52,13 +52,16 @@ _BY_SERVER = ("discovery", "asking", "logs", "inventory", "killing", "hanging", 
               "splitbrain", "serversettings", "membership", "doctor",
               "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
               "histories", "allclear", "policies", "semisyncfacts", "draining")
+# These test the order of steps more than the statements, so MySQL 8.4 stands for 9.7.
+_AS_ON_84 = ("asking", "choking", "closing", "draining", "forcing", "histories", "relaying", "splitbrain")
 SHORTER = {"mariadb": ("killing", "hanging", "allclear", *SWIFT),
            # To Baton it differs from MariaDB 10.11 only in how a hung receiver is stopped.
            "mariadb118": ("discovery", "inventory", "killing", "hanging", "mistaking", "semisync", "trusting", "moving", "switching", "returning",
                           "salvaging", "choking", "tending", "serversettings", "allclear"),
            "mariadb105": ("discovery", "inventory", "killing", "hanging", "semisync", "moving", "switching", "returning", "tending",
                           "allclear", "policies", "enforcing"),
-           "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring", "accounts", "adding"),
+           "mysql97": (*(name for name in _BY_SERVER if name not in _AS_ON_84),
+                       "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring", "accounts"),
            "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting", "adding", "saving", "addresses",
                        "durability", "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins"),
            "mysql80": _BY_SERVER,
