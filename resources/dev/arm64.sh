@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Cross-builds the server for arm64, and runs its unit tests and one failover under qemu-user. It replaces development packages with
+# Cross-builds the server for arm64, and runs unit tests and one failover under qemu-user. It replaces development packages with
 # those of arm64, so `./dev test --lane arm64` runs it in a Debian 13 of its own.
 set -euo pipefail
 root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -29,11 +29,14 @@ done
 PKG_CONFIG=aarch64-linux-gnu-pkg-config cmake --preset dev -B build/arm64 -DBATON_CONSOLE=OFF -DCMAKE_{C,CXX}_COMPILER_LAUNCHER=ccache \
   -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 -DCMAKE_CROSSCOMPILING_EMULATOR=qemu-aarch64 \
   -DCMAKE_C_COMPILER=aarch64-linux-gnu-gcc -DCMAKE_CXX_COMPILER=aarch64-linux-gnu-g++
-cmake --build build/arm64 -j "$(nproc)" --target baton tests_unit
-# Emulation is up to twenty times slower, so the model checker and the simulation explore less than on the host.
-export BATON_CHECKER_BOUNDS='2 1 1 switchover,3 1 2 strict across' BATON_LIVES=1 BATON_EVERY_NTH=400
+# Emulation is up to twenty times slower. So only the modules are tested that parse or store bytes and numbers, where processors differ.
+modules=(api config core ha model mysql store)
+cmake --build build/arm64 -j "$(nproc)" --target baton "${modules[@]/#/tst_unit_}"
+[ "${1:-}" != --only-build ] || exit 0
+
 # The summary of ./dev test takes the skipped tests from the verbose output.
-QTEST_FUNCTION_TIMEOUT=1200000 QT_QPA_PLATFORM=offscreen ctest --test-dir build/arm64 -L '^unit$' --verbose -j "$(nproc)"
+QTEST_FUNCTION_TIMEOUT=1200000 QT_QPA_PLATFORM=offscreen ctest --test-dir build/arm64 --verbose -j "$(nproc)" \
+  -R "^unit/($(IFS='|' && echo "${modules[*]}"))(/|\$)"
 
 printf '#!/bin/sh\nexec qemu-aarch64 %s "$@"\n' "$root/build/arm64/bin/baton" >build/arm64/baton
 chmod +x build/arm64/baton

@@ -10,8 +10,10 @@ lanes_quick="lint unit contract compat qml packages"
 lanes_default="$lanes_quick core-mariadb core-mysql97 core-console"
 # These build Baton themselves, on another platform.
 lanes_elsewhere="debian13 arm64 docker kubernetes"
+# These do not use the dev build. They come last, so that their own builds can run beside the others.
+lanes_own_build="system-asan unit-asan unit-tsan fuzz install image $lanes_elsewhere"
 # The core-* lanes are subsets of these.
-lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 system-mariadb105 chaos year simulation drains checker raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web manual unit-asan unit-tsan fuzz install production image $lanes_elsewhere"
+lanes_full="$lanes_quick system-mariadb system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 system-mariadb105 minimal chaos year simulation drains checker raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web manual production $lanes_own_build"
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
@@ -47,12 +49,13 @@ cmd_test() {
     case " $lanes_all " in *" $lane "*) ;; *) die "there is no lane '$lane': $lanes_all" ;; esac
     [[ $is_full = no || " $lanes_full " != *" $lane "* ]] || hashes[$lane]=$(sources_hash "$lane")
   done
-  if needs_dev_build "$chosen"; then
-    prepare_lanes "$chosen"
-    build_lanes "$chosen"
-  fi
+  are_all_among "$chosen" "$lanes_elsewhere" || prepare_lanes "$chosen"
+  case " $chosen " in *' debian13 '* | *' arm64 '*) [ "$(id -u)" -ne 0 ] || (need root demo) || true ;; esac
+  are_all_among "$chosen" "$lanes_own_build" || build dev
   seconds_to_build=$SECONDS
   mkdir -p build/lanes
+  # shellcheck disable=SC2086
+  start_builds $chosen
   keep_files_in_memory
   run_lanes "$chosen" $require
 }
@@ -97,12 +100,12 @@ lanes_of_sanitizer() {
   esac
 }
 
-needs_dev_build() {
+# are_all_among 'LANE...' 'LANE...'
+are_all_among() {
   local lane
   for lane in $1; do
-    [[ " $lanes_elsewhere " == *" $lane "* ]] || return 0
+    [[ " $2 " == *" $lane "* ]] || return 1
   done
-  return 1
 }
 
 # Packages for the chosen lanes, all before the first build.
@@ -122,44 +125,6 @@ prepare_lanes() {
   need "${groups[@]}"
 }
 
-# needs_of LANE: the preset and the targets that it needs beside the dev build; no target means all.
-needs_of() {
-  case $1 in
-    unit-asan) echo asan tests_unit tests_contract ;;
-    system-asan) echo asan baton ;;
-    unit-tsan) echo tsan tests_contract "${rooms_with_threads[@]/#/tst_unit_}" ;;
-    fuzz | minimal) echo "$1" ;;
-    install) [ "$(id -u)" -ne 0 ] || echo release ;;
-  esac
-}
-
-lacks_clang() { [[ $1 =~ (asan|tsan|fuzz)$ ]] && ! command -v clang++ >/dev/null; }
-
-# Builds everything before the first test, so that no test competes with a compiler.
-build_lanes() {
-  local lane needs commit
-  build dev
-  for lane in $1; do
-    read -ra needs <<<"$(needs_of "$lane")"
-    [ ${#needs[@]} -eq 0 ] || lacks_clang "$lane" || build "${needs[@]}"
-    [ "$lane" = raft-upgrade ] || continue
-    for commit in "${previous_commits[@]}"; do build_release dev "$kept_releases/$commit/baton" "$commit"; done
-  done
-}
-
-# build_release PRESET PROGRAM COMMIT: builds the program, unless it is there and still starts with this system's libraries, or the clone lacks its commit.
-build_release() {
-  local preset=$1 program=$2 commit=$3 sources=$root/build/previous
-  if "$program" --version >/dev/null 2>&1 || ! git cat-file -e "$commit^{commit}" 2>/dev/null; then return 0; fi
-  say "building commit ${commit:0:7} (preset $preset)"
-  rm -rf "$sources"
-  git clone --quiet --shared --no-checkout . "$sources"
-  git -C "$sources" checkout --quiet --detach "$commit"
-  (cd "$sources" && CCACHE_BASEDIR=$sources build "$preset" baton)
-  install -D "$sources/build/$preset/bin/baton" "$program"
-  rm -rf "$sources"
-}
-
 # On a disk, servers and backends wait for it during a fifth of a lane. Tests kill processes, never the machine, so files in memory
 # last long enough. A container's /dev/shm is often too small, or forbids running hook scripts. A folder that the caller names is used.
 keep_files_in_memory() {
@@ -176,7 +141,14 @@ run_lane() {
   local begin=$SECONDS log=$root/build/lanes/$1.log
   passed=0 failed=0 skipped=0 why=''
   rm -f "$log"
-  if lacks_clang "$1"; then why='clang cannot be had'; else "lane_${1//-/_}" || true; fi
+  if ! await_build "$1"; then
+    echo "case the build, see build/lanes/$1.build.log: FAILED" >"$log"
+    failed=1
+  elif lacks_clang "$1"; then
+    why='clang cannot be had'
+  else
+    "lane_${1//-/_}" || true
+  fi
   seconds=$((SECONDS - begin))
 }
 

@@ -101,3 +101,22 @@ class PassedSuites(unittest.TestCase):
     def test_a_pass_is_not_recorded_for_sources_that_have_changed_meanwhile(self):
         self.shell("hash=$(sources_hash web); echo two >main.cpp; record_pass web $hash 7; git checkout --quiet main.cpp")
         self.assertEqual(self.to_do(), ["web"])
+
+
+class SuiteBuilds(unittest.TestCase):
+    def results(self, dev):
+        """What await_build says of the suites a, b and c, if this script is ./dev."""
+        tree = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        library = ROOT / "resources/dev/suitebuilds.sh"
+        (tree / "dev").write_text(f'#!/bin/bash\nset -e\n. "{library}"\nshift 2\n{dev}\n', encoding="utf-8")
+        (tree / "dev").chmod(0o755)
+        script = 'say() { :; }; root=$PWD; . "$0"; start_builds a b c; for one in a b c; do await_build $one && echo ok || echo no; done'
+        return subprocess.run(["bash", "-euo", "pipefail", "-c", script, library], cwd=tree, text=True, capture_output=True, check=True)
+
+    def test_a_failed_build_fails_only_its_suite_and_shows_why(self):
+        done = self.results('build_for() { echo "built $1"; [ "$1" != b ]; echo linked; }; build_for_suites "$@"')
+        self.assertEqual(done.stdout.split(), ["ok", "no", "ok"])
+        self.assertEqual(done.stderr, "built b\n")
+
+    def test_no_suite_runs_on_an_old_build_after_the_builder_has_died(self):
+        self.assertEqual(self.results("echo 0").stdout.split(), ["ok", "no", "no"])

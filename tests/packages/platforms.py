@@ -1,6 +1,9 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Baton on other platforms, from a source archive. Each has a bare Debian in the cache, which keeps its packages and its build."""
+"""Baton on other platforms, from a source archive. Each has a bare Debian in the cache, which keeps its packages and its build.
+
+`python3 -m packages.platforms debian13|arm64` only builds.
+"""
 
 import filecmp
 import os
@@ -8,6 +11,7 @@ import pathlib
 import shlex
 import shutil
 import subprocess
+import sys
 import unittest
 
 from lint import sources
@@ -68,3 +72,7 @@ class Debian13(unittest.TestCase):
 class Arm64(unittest.TestCase):
     def test_the_server_builds_and_passes_its_unit_tests_and_a_failover_under_qemu(self):
         Platform("arm64", "trixie").run("resources/dev/arm64.sh")
+
+
+if __name__ == "__main__":
+    Platform(sys.argv[1], "trixie").run({"debian13": "./dev build", "arm64": "resources/dev/arm64.sh --only-build"}[sys.argv[1]])
