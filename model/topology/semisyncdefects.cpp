@@ -3,6 +3,7 @@
 #include "model/topology/semisyncdefects.h"
 
 #include <algorithm>
+#include <limits>
 
 namespace baton {
 
@@ -12,6 +13,9 @@ static constexpr int kPaddedDigits = 6;
 
 qint64 firstUnsafeBinlog(const Server &server)
 {
+    // The oldest release that was seen to go on waiting. Earlier ones may have the correction too.
+    if (const ServerVersion &version = server.instance.version; !version.isMariaDb() && version.isAtLeast(9, 7, 4))
+        return std::numeric_limits<qint64>::max();
     constexpr int kMostDigits = 18;
     qint64 first = 1;
     for (int left = std::clamp(server.observation.past.semiSyncOffAtDigits, kPaddedDigits, kMostDigits); left > 0;

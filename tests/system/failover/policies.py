@@ -219,7 +219,7 @@ class SkippedEvents(Managed):
             self.assertIn(0, servers.rows_of(self.replaced(writer, "n1")))
 
 
-class BinlogNumbers(Managed):
+class HighBinlogNumber(Managed):
     def prepare(self) -> None:
         """A server starts after the highest number in its directory."""
         self.sb.master.fault("stop")
@@ -230,6 +230,33 @@ class BinlogNumbers(Managed):
     def pass_the_number(self) -> None:
         self.sb.master.sql("FLUSH BINARY LOGS; " * (999999 - int(self.sb.master.binlog_position()[0].removeprefix("binlog."))))
         self.sb.master.sql("CREATE DATABASE before_the_number; FLUSH BINARY LOGS")
+
+    def assert_commits_wait(self, writer: Writer) -> None:
+        writer.await_ack(0, 10)
+        for node in self.sb.nodes[1:]:
+            node.fault("hang")
+        self.wait(lambda: int(semi_sync_of(self.sb.master)["master_wait_sessions"]) > 0, 20, "commits wait")
+        for node in self.sb.nodes[1:]:
+            node.fault("resume")
+
+
+class CorrectedBinlogNumbers(HighBinlogNumber):
+    flavors = ("mysql97",)
+
+    def test_a_master_that_has_passed_999999_still_waits_and_is_replaced(self):
+        self.pass_the_number()
+        with self.sb.writer(rate=50) as writer:
+            self.assert_commits_wait(writer)
+            writer.await_ack(now(), 20)
+            self.await_set("n1", "n2", "n3")
+            self.replaced(writer, "n1")
+
+
+class BinlogNumbers(HighBinlogNumber):
+    flavors = tuple(name for name in Managed.flavors if name != "mysql97")
+
+    def pass_the_number(self) -> None:
+        super().pass_the_number()
         self.wait(lambda: [one["protection"]["reason"] for one in self.baton.get("v2/readiness")] == ["binlog-number"], 30,
                   "it is not protected")
 
@@ -260,12 +287,7 @@ class BinlogNumbers(Managed):
         self.command("graceful-master-takeover-auto", "-i", second.address, "-d", first.address)
         self.await_set("n1", "n2", "n3")
         with self.sb.writer(rate=50) as writer:
-            writer.await_ack(0, 10)
-            for node in self.sb.nodes[1:]:
-                node.fault("hang")
-            self.wait(lambda: int(semi_sync_of(first)["master_wait_sessions"]) > 0, 20, "commits wait again")
-            for node in self.sb.nodes[1:]:
-                node.fault("resume")
+            self.assert_commits_wait(writer)
 
 
 class TruncatingVersion(Managed):

@@ -258,6 +258,20 @@ private Q_SLOTS:
         QVERIFY(!pair.master.instance.semiSync.masterEnabled && !binlogNumberDoubt(pair.master).isEmpty());
     }
 
+    void newMySqlReleasesWaitWithALongerBinlogNumber()
+    {
+        const auto isInDoubt = [](const QString &version) {
+            Server master = Pair().master;
+            master.instance.version = ServerVersion::parse(version);
+            master.instance.binlog.file = u"bin.1000000"_s;
+            return !binlogNumberDoubt(master).isEmpty();
+        };
+        for (const QString &version : u"8.4.2 9.7.3 11.8.2-MariaDB"_s.split(u' '))
+            QVERIFY2(isInDoubt(version), qPrintable(version));
+        for (const QString &version : u"9.7.4-2 9.7.10"_s.split(u' '))
+            QVERIFY2(!isInDoubt(version), qPrintable(version));
+    }
+
     void someReleasesTruncateAsSemiSyncReplicas()
     {
         const auto truncates = [](const QString &number) {
