@@ -56,7 +56,12 @@ class Role(unittest.TestCase):
 
     def test_appended_sections_are_replaced_and_others_stay(self):
         other = "listen shop2\n  bind :3307\n"
-        once = ROLE.baton_haproxy_config(f"defaults\n{PRINTED}{other}", PRINTED)
+        once = ROLE.baton_haproxy_config(f"defaults\n{PRINTED}{other}", PRINTED, [])
         self.assertEqual((once.count("listen shop\n"), once.count("server db2"), once.count(other)), (1, 1, 1))
-        self.assertEqual(ROLE.baton_haproxy_config(once, re.sub("  server db1.*\n", "", PRINTED)), once)
+        self.assertEqual(ROLE.baton_haproxy_config(once, re.sub("  server db1.*\n", "", PRINTED), [once]), once)
         self.assertEqual(ROLE.baton_shared_ports(once, [SHOP]), ["3307"])
+
+    def test_a_new_host_gets_the_line_of_an_old_master_that_has_not_rejoined(self):
+        of_another_node = ROLE.baton_haproxy_config("defaults\n", PRINTED, [])
+        printed = re.sub("  server db1.*\n", "", PRINTED)
+        self.assertEqual(ROLE.baton_haproxy_config("defaults\n", printed, ["defaults\n", of_another_node]), of_another_node)

@@ -118,13 +118,17 @@ def _with_earlier_servers(section: str, earlier: str) -> str:
     return re.sub(line, "", section).rstrip("\n") + "\n" + "".join(sorted(set(re.findall(line, section + earlier)))) + "\n"
 
 
-def baton_haproxy_config(installed: str, printed: str) -> str:
-    """Puts the output of `baton proxy haproxy` in place of the earlier one, also if a person has appended that."""
+def baton_haproxy_config(installed: str, printed: str, of_all_nodes: list[str]) -> str:
+    """Puts the output of `baton proxy haproxy` in place of the earlier one, also if a person has appended that.
+
+    The earlier servers come from the files of all nodes, because a new host has none.
+    """
     printed = re.sub(r"(?m)^ *#.*\n", "", printed + "\n")
     rest = re.sub(f"(?s){BEGIN}.*{END}", "", installed)
     for name in re.findall(r"(?m)^listen (\S+)", printed):
         section = re.findall(_section(name), printed)[0]
-        printed = printed.replace(section, _with_earlier_servers(section, "".join(re.findall(_section(name), installed))))
+        earlier = "".join(found for text in of_all_nodes for found in re.findall(_section(name), text))
+        printed = printed.replace(section, _with_earlier_servers(section, earlier))
         rest = re.sub(_section(name), "", rest)
     return rest.rstrip("\n") + f"\n\n{BEGIN}{printed}{END}"
 

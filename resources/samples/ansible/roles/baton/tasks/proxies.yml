@@ -42,7 +42,8 @@
 
 - name: Replace the sections in HAProxy's configuration
   vars:
-    baton_text: "{{ baton_haproxy_file.content | b64decode | baton_haproxy_config(baton_sections.stdout) }}"
+    baton_all_files: "{{ baton_nodes | map('extract', hostvars, ['baton_haproxy_file', 'content']) | map('b64decode') | list }}"
+    baton_text: "{{ baton_haproxy_file.content | b64decode | baton_haproxy_config(baton_sections.stdout, baton_all_files) }}"
     baton_shared: "{{ baton_text | baton_shared_ports(baton_clusters) }}"
   block:
     - name: Check that no other section has a cluster's port
