@@ -22,7 +22,7 @@ DASHBOARD = ROOT / "resources/samples/monitoring/baton-dashboard.json"
 RULE_TESTS = ROOT / "tests/data/monitoring/alerts-test.yml"
 PAGE = ROOT / "resources/docs/reference/metrics.md"
 # Served only in states that this scenario does not bring about.
-NOT_SEEN_HERE = {"baton_published_master_in_doubt", "baton_webhooks_pending"}
+NOT_SEEN_HERE = {"baton_published_master_in_doubt", "baton_webhooks_pending", "baton_server_drained", "baton_cluster_unprotected_allowed"}
 
 
 class Promtool:

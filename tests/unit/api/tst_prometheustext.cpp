@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/topology/drainedservers.h"
 #include "server/api/format/prometheustext.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/testmain.h"
@@ -70,6 +71,23 @@ private Q_SLOTS:
     {
         const QString text = QString::fromUtf8(prometheusText(scrape()));
         QCOMPARE(text.split(u'\n').filter(u"dead:3306"_s).size(), 2); // up and downtimed
+    }
+
+    void theAlertsLearnWhatADrainExcuses()
+    {
+        const auto excuses = [](QStringView tag, const QString &value) {
+            FleetBuilder servers;
+            servers.master(u"m"_s);
+            servers.replica(u"a"_s).server().marks.tags.insert(tag.toString(), value);
+            Scrape all = scrape();
+            all.fleet = std::make_shared<const FleetSnapshot>(snapshotOf(servers.cluster()));
+            const QStringList lines = QString::fromUtf8(prometheusText(all)).split(u'\n');
+            return (lines.filter(u"_drained{"_s) + lines.filter(u"_allowed{"_s)).join(u'\n');
+        };
+        QCOMPARE(excuses(kDrainTag, u"draining"_s), QString());
+        QCOMPARE(excuses(kDrainTag, u"safe"_s), uR"(baton_server_drained{cluster="main",server="a:3306"} 1)");
+        QCOMPARE(excuses(kUnprotectedTag, u"drain"_s),
+                 uR"(baton_cluster_unprotected_allowed{cluster="main",server="m:3306"} 1)");
     }
 };
 

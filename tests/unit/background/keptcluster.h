@@ -46,6 +46,7 @@ public:
     }
     ~KeptCluster()
     {
+        m_isEnding = true;
         keeper->stop();
         m_pool.stop();
     }
@@ -143,7 +144,7 @@ private:
             ++m_cluster.requests;
             VirtualTime::pass(1ms);
             const std::optional<Answer> answer =
-                m_cluster.interposer ? m_cluster.interposer(m_host, statements) : std::nullopt;
+                m_cluster.interposer && !m_cluster.m_isEnding ? m_cluster.interposer(m_host, statements) : std::nullopt;
             return answer ? *answer : m_session->ask(statements);
         }
         Status execute(const QString &statement) override
@@ -175,6 +176,7 @@ private:
 
     StoreDecisionLog m_decisions{store.db()};
     WorkerPool m_pool{8};
+    std::atomic<bool> m_isEnding = false; ///< the variables that the interposer has captured may be gone
     int m_plansClosed = 0;
 };
 
