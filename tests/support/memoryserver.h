@@ -75,6 +75,8 @@ struct MemoryServer {
     mutable int listsOfSessions = 0;   ///< how many were asked for while its applier waited
     bool diskIsFull = false;           ///< commits wait for room, and read_only waits for them
     bool isClosing = false;            ///< a session waits to make it read-only
+    bool isGaleraNode = false;         ///< the only node of its cluster
+    bool isLocked = false;             ///< a session has locked all tables, so that nothing is written
     std::map<qint64, QString> clients; ///< idle sessions and their users, of which `admin` ignores read_only
     std::set<qint64> privileged;       ///< those of them that may not be ended
     QStringList log;                   ///< its binary log: the GTIDs in the order of their commits
@@ -84,9 +86,7 @@ struct MemoryServer {
     std::map<QString, Link> otherLinks; ///< by channel: to sources that have nothing to send
     /// What its state and its links say in these columns, whatever the model knows; by the names of its family.
     std::map<QString, QString> says;
-    bool isGaleraNode = false;             ///< the only node of its cluster
     std::weak_ptr<void> promotionLock;     ///< Baton's user lock, owned by the session that holds it
-    bool isLocked = false;                 ///< a session has locked all tables, so that nothing is written
     std::map<QString, QString> variables;  ///< global ones that can be set, by name in lower case
     std::map<QString, QString> configured; ///< what a restart sets them to
 

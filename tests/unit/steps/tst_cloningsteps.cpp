@@ -43,7 +43,7 @@ struct Copying : ServerStage {
 
     Answer answer(const QString &host, const QString &question, const std::function<Answer()> &server)
     {
-        const Answer done{{ResultSet()}, {}};
+        Answer done{{ResultSet()}, {}};
         if (question.startsWith(u"SELECT PLUGIN_STATUS"))
             return withPlugin.contains(host) ? Answer{{oneRow({{u"status"_s, u"ACTIVE"_s}})}, {}} : done;
         if (question.startsWith(u"INSTALL PLUGIN clone")) {
