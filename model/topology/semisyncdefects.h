@@ -12,7 +12,8 @@ namespace baton {
 constexpr QStringView kBinlogNumberRule = u"binlog-number";
 
 /// Semi-sync compares the names of binary logs as text. When 1000000 follows 999999, every commit therefore seems to be acknowledged,
-/// until the master side is switched off (MySQL bug 115861; MariaDB too). Returns the first number at which that happens to this server.
+/// until the master side is switched off (MySQL bug 115861; MariaDB too). Returns the first number at which that happens to this server,
+/// or the largest qint64 for a release without the defect.
 qint64 firstUnsafeBinlog(const Server &server);
 
 /// Why the commits of a master may no longer wait for that reason; empty if they do. It holds a few files early, because the master can

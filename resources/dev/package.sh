@@ -135,7 +135,7 @@ platform_lane() {
 container_lane() {
   local tests=$1
   shift
-  (need demo yaml)
+  (need demo yaml) # in a subshell, because an installation would reset the trap of start_builds
   docker info >/dev/null 2>&1 || set -- "$@" root docker
   if [ $# -gt 0 ] && [ "$(id -u)" -ne 0 ]; then
     why='no Docker engine runs, or the lane needs a node of its own, which needs root'
