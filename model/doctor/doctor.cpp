@@ -94,6 +94,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"commit-order", To::Replicas, Part::Variables, commitOrder, u"parallel workers commit out of order"},
     {u"relay-log-recovery", To::Replicas, Part::Variables, relayLogRecovery, u"relay_log_recovery is off"},
     {u"relay-log-info", To::AsyncWriters, Part::Variables, relayLogInfo, u"the replication position is kept in a file"},
+    {u"skip-replica-start", To::All, Part::Variables, skipReplicaStart, u"skip_replica_start=ON is persisted"},
     {u"retry-count", To::Replicas, Part::Variables, retryCount, u"the IO thread gives up within an hour"},
     {u"source-list", To::Replicas, Part::Variables, nullptr, u"a replica chooses another source by itself"},
     {u"heartbeat", To::Replicas, Part::Heartbeat, heartbeat, u"heartbeats are off, or too rare for slave_net_timeout"},

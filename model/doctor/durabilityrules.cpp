@@ -3,6 +3,7 @@
 #include "model/doctor/subject.h"
 #include "model/gtid/savedtransactions.h"
 #include "model/planning/changes/rebuilding.h"
+#include "model/topology/skippedtransactions.h"
 
 #include <algorithm>
 
@@ -56,6 +57,17 @@ Verdict relayLogRecovery(const Subject &s)
     return Advice{
         QStringLiteral("With relay_log_recovery=OFF, a crash can leave a damaged relay log that breaks replication."),
         s.setAtStart(name, u"ON"_s)};
+}
+
+Verdict skipReplicaStart(const Subject &s)
+{
+    const ServerConfig::Variable variable = s.config.variables.value(u"skip_slave_start"_s);
+    if (!variable.isPersisted || variable.atStart != u"ON" || isPartlyRebuilt(s.server)) // a running clone needs it
+        return {};
+    return Advice{
+        QStringLiteral("skip_replica_start=ON is persisted, so the server does not replicate after a restart. "
+                       "An interrupted rebuild leaves that setting."),
+        u"RESET PERSIST IF EXISTS skip_replica_start;"_s};
 }
 
 Verdict binlogProgram(const Subject &s)

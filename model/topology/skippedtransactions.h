@@ -9,7 +9,7 @@ namespace baton {
 /// The tag of a server on which `skip-query` has run. Its GTIDs are complete, so only this shows that it may lack rows.
 /// A rebuild removes it, as does an operator who has compared the data.
 constexpr QStringView kSkippedTag = u"baton-skipped";
-/// The tag's value from the start of a rebuild's hooks until they have succeeded. Half a copy can have complete GTIDs too.
+/// The tag's value from the start of a clone or of a rebuild's hooks until the copy is complete. Half a copy can have complete GTIDs too.
 constexpr QStringView kUnfinishedRebuild = u"unfinished-rebuild";
 
 inline bool hasSkipped(const Server &server)

@@ -61,11 +61,17 @@ QStringList rightsMissingForFailover(const QStringList &shown, const ServerVersi
     return missing;
 }
 
-bool lacksShutdown(const QStringList &shown)
+QString missingGrant(Session &session, const QString &privilege)
 {
+    const Answer answer = session.ask(QStringLiteral("SELECT CURRENT_USER() AS account; SHOW GRANTS"));
+    const ResultSet grants = answer.sets.value(1);
+    QStringList shown;
+    for (qsizetype row = 0; row < grants.size(); ++row)
+        shown << grants.at(row, 0).value_or(QString());
     const QSet<QString> held = globalRights(shown);
-    return !held.isEmpty() && !held.contains(QStringLiteral("ALL PRIVILEGES"))
-        && !held.contains(QStringLiteral("SHUTDOWN"));
+    if (held.isEmpty() || held.contains(QStringLiteral("ALL PRIVILEGES")) || held.contains(privilege))
+        return {};
+    return grantStatement(privilege + QStringLiteral(" ON *.*"), answer.sets.first().text(u"account"));
 }
 
 } // namespace baton

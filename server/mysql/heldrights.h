@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/topology/serverversion.h"
+#include "server/mysql/session.h"
 
 #include <QStringList>
 
@@ -12,7 +13,7 @@ namespace baton {
 /// lines of its SHOW GRANTS, which name the rights of its active roles, too. Nothing where they tell of no rights at all.
 QStringList rightsMissingForFailover(const QStringList &shown, const ServerVersion &version, const QString &account);
 
-/// Whether those lines prove that the account may not run RESTART.
-bool lacksShutdown(const QStringList &shown);
+/// The GRANT statement for a global privilege that the session's account lacks. Empty if it has it, or if the server does not tell.
+QString missingGrant(Session &session, const QString &privilege);
 
 } // namespace baton

@@ -116,8 +116,8 @@ std::optional<PlanState> endWithoutSteps(const UnfinishedPlan &left)
         // A copy goes on without Baton, or is broken off: that server is read-only and alone in any case.
         logWarning(
             QStringLiteral(
-                "A former process left \"%1\" unfinished. The copy may still be running; wait for its end. If %2 is a whole copy: untag -i %2 -tag baton-skipped, and rejoin -i %2; if not, "
-                "begin again: rebuild -i %2")
+                "A former process left \"%1\" unfinished. The copy may still be running; wait for its end. Then rebuild "
+                "%2 again, or see what else you can do: explain -i %2")
                 .arg(left.plan.summary, left.plan.order.server.toString()));
         return PlanState::Failed;
     }

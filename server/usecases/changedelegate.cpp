@@ -5,6 +5,7 @@
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/topology/skippedtransactions.h"
+#include "server/mysql/heldrights.h"
 #include "server/recovery/recoveryrecord.h"
 #include "server/steps/rebuild/savingtransactions.h"
 
@@ -40,6 +41,26 @@ void addSavingForecast(const ChangeParts &parts, ServerJobs &jobs, Plan &plan, c
                   {move.server.toString(), policy.savedTransactionsDirectory, parts.nodeHost});
 }
 
+void warnOfCloneStart(ServerJobs &jobs, Plan &plan, const FleetSnapshot &fleet)
+{
+    const ServerPtr donor = fleet.find(cloneDonorOf(plan));
+    if (plan.managedMasters.isEmpty() || !donor || !donor->instance.isReplica())
+        return;
+    const QString source = donor->instance.replication.master.toString();
+    const auto askRemedy = [](ServerJob &job) -> Result<QString> {
+        BATON_CHECK(job.look());
+        if (!job.instance.version.isAtLeast(8, 0, 26))
+            return u"put skip_slave_start into its my.cnf until the rebuild has ended"_s;
+        const QString grant = missingGrant(job.link, u"PERSIST_RO_VARIABLES_ADMIN"_s);
+        return grant.isEmpty() ? grant : u"Baton needs this privilege there: "_s + grant;
+    };
+    if (const QString remedy = jobs.with<QString>(plan.order.server, 3s, askRemedy).valueOr({}); !remedy.isEmpty())
+        plan.warn(u"clone-may-acknowledge",
+                  u"%1 will connect to %2 when it restarts. If that master is replaced during the copy and still runs, "
+                  "acknowledged writes can be lost. To prevent that, %3"_s,
+                  {plan.order.server.toString(), source, remedy});
+}
+
 /// False if the check has found what the preview reports, too, and what the next attempt would meet again: no GTIDs, purged binlogs, or
 /// no program that can read them.
 static bool isSavable(const Result<bool> &checked)
@@ -57,6 +78,14 @@ static Error refusalToRebuild(const InstanceKey &server, const Error &why, bool 
 }
 
 Status ChangeDelegate::stillStands()
+{
+    if (m_plan.order.command != kRebuildCommand)
+        return Done{};
+    BATON_CHECK(saveOwnTransactions());
+    return tagAsUnfinished();
+}
+
+Status ChangeDelegate::saveOwnTransactions()
 {
     if (!savesTransactions(m_plan, m_policy))
         return Done{};
@@ -96,6 +125,36 @@ Status ChangeDelegate::stillStands()
     return Done{};
 }
 
+/// A copy can fail half way, or outlive this process, so the tag is stored first.
+Status ChangeDelegate::tagAsUnfinished()
+{
+    if (const ServerPtr server = m_parts.fleet()->find(m_plan.order.server); server && hasSkipped(*server))
+        m_formerTag = server->marks.tags.value(kSkippedTag.toString());
+    const Outcome tagged = storeTag(kUnfinishedRebuild.toString());
+    m_hasTagged = tagged.applied();
+    if (!m_hasTagged)
+        return Error{ErrorCode::Refused, u"not begun, because the backend cannot record it: "_s + tagged.message};
+    return Done{};
+}
+
+Outcome ChangeDelegate::storeTag(const std::optional<QString> &value)
+{
+    const QString tag = kSkippedTag.toString();
+    const InstanceKey &server = m_plan.order.server;
+    const Wall now = m_parts.clock.wall();
+    return m_parts.decisions.submit(value ? decision::putTag(m_parts.nodeHost, now, server, tag, *value)
+                                          : decision::deleteTag(m_parts.nodeHost, now, server, tag, std::nullopt));
+}
+
+void ChangeDelegate::restoreTag(const Execution &execution)
+{
+    if (!m_hasTagged || execution.pastNoReturn || execution.handedOver)
+        return;
+    if (const Outcome restored = storeTag(m_formerTag); !restored.applied())
+        note(u"%1 has its data as before, but keeps the tag %2: %3"_s.arg(m_plan.order.server.toString(), kSkippedTag,
+                                                                          restored.message));
+}
+
 /// A failover must know that the server has left its cluster for the copy, and that it is back: a clone starts as a replica.
 void ChangeDelegate::reached(const Execution &execution)
 {
@@ -130,25 +189,17 @@ static bool isReplacedBetween(const ServerPtr &before, const ServerPtr &now)
         && (isLostInRecovery(now->marks) || (now->instance.isReplica() && !before->instance.isReplica()));
 }
 
-/// The tag is stored first, because the hooks can fail half way, or outlive this process. Such a server must not rejoin by itself.
 Status ChangeDelegate::rebuild(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell)
 {
-    const QString tag = kSkippedTag.toString();
     const FleetPtr fleet = m_parts.fleet();
-    const ServerPtr before = fleet->find(step.target);
-    const Outcome tagged = m_parts.decisions.submit(
-        decision::putTag(m_parts.nodeHost, m_parts.clock.wall(), step.target, tag, kUnfinishedRebuild.toString()));
-    if (!tagged.applied())
-        return Error{ErrorCode::Refused, u"not begun, because the backend cannot record it: "_s + tagged.message};
     BATON_CHECK(runRebuildHooks(step, successor, tell));
-    if (!before || !hasSkipped(*before)) { // otherwise the plan removes the tag once it has verified the copy
-        const Outcome untagged = m_parts.decisions.submit(
-            decision::deleteTag(m_parts.nodeHost, m_parts.clock.wall(), step.target, tag, std::nullopt));
+    if (!m_formerTag) { // otherwise the plan removes the tag once it has verified the copy
+        const Outcome untagged = storeTag(std::nullopt);
         if (!untagged.applied())
             return Error{
                 ErrorCode::Storage,
                 u"the hooks have succeeded, but the backend cannot record that: %1. Then: untag -i %2 -tag %3"_s.arg(
-                    untagged.message, step.target.toString(), tag)};
+                    untagged.message, step.target.toString(), kSkippedTag)};
     }
     if (isReplacedBetween(fleet->find(successor), m_parts.fleet()->find(successor)))
         return Error{
@@ -181,23 +232,6 @@ Status ChangeDelegate::runRebuildHooks(const Step &step, const InstanceKey &succ
     m_failedHookOutput = output;
     // A hook that failed may have changed the server before.
     return Error{ErrorCode::Conflict, done.error().message, done.error().native};
-}
-
-void ChangeDelegate::markBrokenClone(const QString &uid, const Execution &execution)
-{
-    // A clone goes on while Baton stops, and may become complete.
-    if (m_plan.order.command != kRebuildCommand || execution.successful || execution.undone || isEnding())
-        return;
-    for (const StepRecord &record : m_parts.plans.steps(uid).valueOr({})) {
-        if (record.step.kind != StepKind::Clone || record.state != StepState::Failed)
-            continue;
-        const Outcome tagged =
-            m_parts.decisions.submit(decision::putTag(m_parts.nodeHost, m_parts.clock.wall(), record.step.target,
-                                                      kSkippedTag.toString(), kUnfinishedRebuild.toString()));
-        if (!tagged.applied())
-            note(u"Cannot record that the rebuild of %1 has not finished: %2"_s.arg(record.step.target.toString(),
-                                                                                    tagged.message));
-    }
 }
 
 Status ChangeDelegate::withHookOutput(const Status &result) const

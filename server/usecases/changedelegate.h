@@ -13,8 +13,11 @@ Policy withRebuildMethod(Policy policy, const HookRunner &hooks, const ServerPtr
 /// For the preview of a rebuild: whether the transactions that it deletes will be saved. Empty for other plans, and if there are none.
 void addSavingForecast(const ChangeParts &parts, ServerJobs &jobs, Plan &plan, const Policy &policy);
 
-/// What a change that replaces no master needs while it runs: the hooks after take-master, and for a rebuild its hooks and the saving of
-/// the transactions that it deletes.
+/// For the preview of a clone under a durability policy: warns if Baton cannot keep the copy from replicating when it restarts.
+void warnOfCloneStart(ServerJobs &jobs, Plan &plan, const FleetSnapshot &fleet);
+
+/// What a change that replaces no master needs while it runs: the hooks after take-master, and for a rebuild its hooks, its tag and the
+/// saving of the transactions that it deletes.
 class ChangeDelegate final : public PlanDelegate
 {
 public:
@@ -36,10 +39,14 @@ public:
     const QString &savingResult() const { return m_savingResult; }
     /// Adds what a failed hook has printed, for the person who ordered the change. It may hold secrets, so it must go into no record.
     Status withHookOutput(const Status &result) const;
-    /// Tags the server of a clone that has failed after it began to delete the data.
-    void markBrokenClone(const QString &uid, const Execution &execution);
+    /// Gives the server its former tag back, if the rebuild has ended before it changed any data.
+    void restoreTag(const Execution &execution);
 
 private:
+    Status saveOwnTransactions();
+    Status tagAsUnfinished();
+    /// Sets the tag baton-skipped of the server that is rebuilt, or removes it.
+    Outcome storeTag(const std::optional<QString> &value);
     void letHooksWrite(const InstanceKey &server);
     Status rebuild(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell);
     Status runRebuildHooks(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell);
@@ -51,6 +58,8 @@ private:
     const std::atomic<bool> &m_stopping;
     QString m_savingResult;
     QString m_failedHookOutput;
+    bool m_hasTagged = false;
+    std::optional<QString> m_formerTag;
 };
 
 } // namespace baton

@@ -17,11 +17,10 @@
 #include "server/recovery/recoveryrecord.h"
 #include "server/recovery/traffichold.h"
 #include "server/steps/checks/freshlook.h"
-#include "server/steps/checks/logintrials.h"
-#include "server/steps/replication/attaching.h"
 #include "server/steps/sessions/clientsessions.h"
 #include "server/steps/writes/disabledevents.h"
 #include "server/usecases/changedelegate.h"
+#include "server/usecases/missingaccounts.h"
 
 #include <QUuid>
 
@@ -171,24 +170,6 @@ QStringList warningsOfMaster(ServerJobs &jobs, const InstanceKey &master, bool i
     return warnings.valueOr({});
 }
 
-/// For each server that the plan attaches and for which no working replication account can be found: why, and the remedy.
-QStringList missingAccounts(ServerJobs &jobs, const Plan &plan, const FleetSnapshot &fleet, const Policy &policy)
-{
-    QStringList texts;
-    for (const Stage &stage : plan.stages) {
-        for (const Step &step : stage.steps) {
-            const ServerPtr target = step.kind == StepKind::Attach ? fleet.find(step.target) : nullptr;
-            if (!target || target->instance.replication.hasCredentials)
-                continue;
-            const Result<Entrance> entrance = entranceTo(jobs, step.other, step.by, policy);
-            if (const Status usable = entrance.ok() ? checkAccount(jobs, *entrance) : Status(Done{}); !usable.ok())
-                texts << QStringLiteral("%1 will not be able to replicate: %2")
-                             .arg(step.target.toString(), usable.error().message);
-        }
-    }
-    return texts;
-}
-
 /// A former master may replicate from a new one that the backend does not know yet. Adds that one, so that it is asked.
 /// `stored`: the former master before it was asked. Returns whether a server was added.
 bool addUnknownSuccessor(FleetSnapshot &fleet, const ServerPtr &stored, PlanLog &plans)
@@ -290,11 +271,12 @@ Result<Plan> TopologyChanges::preview(const ChangeOrder &order)
     if (const Status free = m_parts.serverClaims.check(plan); !free.ok() && free.error().code == ErrorCode::Conflict)
         plan.warn(free.error());
     const QStringList accounts = missingAccounts(jobs, plan, *fleet, settings->policy);
-    if (!accounts.isEmpty() && order.command == kRejoinCommand)
+    if (!accounts.isEmpty() && (order.command == kRejoinCommand || cloneDonorOf(plan).isValid()))
         return cannotPlan(u"no-replication-account", QStringLiteral("%1"), {accounts.first()});
     plan.leavesDetached = !accounts.isEmpty();
     plan.warnOfEach(u"no-replication-account", accounts);
     addSavingForecast(m_parts, jobs, plan, settings->policy);
+    warnOfCloneStart(jobs, plan, *fleet);
     if (plan.isSwitch())
         plan.warnOfEach(u"old-master-in-use",
                         warningsOfMaster(jobs, plan.oldMaster, isForced(order), settings->policy.movesEvents));
@@ -439,8 +421,8 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
                           0}};
         if (plan->stages.isEmpty()) // nothing is left to do
             return {Done{}, *plan};
-        // Without an account every attempt would fail, and fill the audit.
-        if (order.command == kRepairCommand) {
+        // Without an account, every attempt of a repair would fail and fill the audit, and a clone would delete the data in vain.
+        if (order.command == kRepairCommand || cloneDonorOf(*plan).isValid()) {
             if (const QStringList why = missingAccounts(jobs, *plan, *m_parts.fleet(), settings->policy);
                 !why.isEmpty())
                 return {cannotPlan(u"no-replication-account", QStringLiteral("%1"), {why.first()})};
@@ -498,7 +480,7 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     else
         ended.execution = execute(m_parts, jobs, uid, plan, policy, delegate);
     const Execution &execution = ended.execution;
-    delegate.markBrokenClone(uid, execution);
+    delegate.restoreTag(execution);
     ChangeEnd end{Done{}, plan, false, {}, execution.errors, ended.recovery, execution.outage};
     if (execution.plan.successor != plan.successor) // a failover has chosen again
         end.plan = execution.plan;

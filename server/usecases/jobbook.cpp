@@ -7,7 +7,6 @@
 #include "model/planning/switchover/masterswitch.h"
 #include "server/core/log.h"
 #include "server/mysql/heldrights.h"
-#include "server/mysql/remedies.h"
 #include "server/mysql/session.h"
 #include "server/steps/writes/startupreadonly.h"
 #include "server/store/tables/keyvaluetable.h"
@@ -52,17 +51,12 @@ static Error busyWith(const QList<Job> &jobs, qint64 id, const QString &whileItR
 
 static Status checkMayRunRestart(Session &session, const InstanceKey &server)
 {
-    const Answer answer = session.ask(u"SELECT CURRENT_USER() AS account; SHOW GRANTS"_s);
-    const ResultSet grants = answer.sets.value(1);
-    QStringList shown;
-    for (qsizetype row = 0; row < grants.size(); ++row)
-        shown << grants.at(row, 0).value_or(QString());
-    if (!lacksShutdown(shown))
+    const QString grant = missingGrant(session, u"SHUTDOWN"_s);
+    if (grant.isEmpty())
         return Done{};
     return cannotPlan(u"no-shutdown-privilege",
                       u"Baton lacks the SHUTDOWN privilege to restart %1; set %2, or run on the master: %3"_s,
-                      {server.toString(), kRestartHooks.toString(),
-                       grantStatement(u"SHUTDOWN ON *.*"_s, answer.sets.first().text(u"account"))});
+                      {server.toString(), kRestartHooks.toString(), grant});
 }
 
 JobBook::JobBook(Parts parts, const JobRules &rules)

@@ -40,7 +40,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "policies", "semisyncfacts",
-        "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins", "draining")
+        "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins", "draining", "cloning")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing", "durability", "repairing")
 PUBLISHING = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging", "wrongroutes", "proxyfaults",
               "drilling", "sites", "patching", "farapart")
@@ -52,7 +52,7 @@ _BY_SERVER = ("discovery", "asking", "logs", "inventory", "killing", "hanging", 
               "matching", "channels",
               "splitbrain", "serversettings", "membership", "doctor",
               "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
-              "histories", "allclear", "policies", "semisyncfacts", "draining")
+              "histories", "allclear", "policies", "semisyncfacts", "draining", "cloning")
 # These test the order of steps more than the statements, so MySQL 8.4 stands for 9.7.
 _AS_ON_84 = ("asking", "choking", "closing", "draining", "forcing", "histories", "relaying", "splitbrain")
 SHORTER = {"mariadb": ("killing", "hanging", "allclear", *SWIFT),

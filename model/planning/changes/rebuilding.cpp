@@ -245,7 +245,7 @@ void writeCopy(const Change &change, const ServerPtr &donor, const QString &lost
     PlanWriter &stages = change.writer.stages();
     if (change.server->instance.isReplica() && !isBrokenReplica(change)) {
         stages.stage(QStringLiteral("Stop its replication"));
-        stages.step(StepKind::StopReplication, change.server->key(), QStringLiteral("Its master was replaced."),
+        stages.step(StepKind::StopReplication, change.server->key(), QStringLiteral("Its data will be replaced."),
                     OnFailure::Abort);
     }
     stages.stage(QStringLiteral("Copy the data"), true);
@@ -263,13 +263,16 @@ void writeCopy(const Change &change, const ServerPtr &donor, const QString &lost
     }
 }
 
-/// The copy lacks what its donor has skipped, and nothing else.
+/// The copy lacks what its donor has skipped, and nothing else. The server of a clone says by itself that the copy is complete, so its tag
+/// ends even if the verification fails, as it does after a failover.
 void copySkippedTag(const Change &change, const Server &donor)
 {
     const bool inherits = hasSkipped(donor) && donor.instance.isReplica();
-    if (inherits == hasSkipped(*change.server) && !isPartlyRebuilt(*change.server))
-        return;
-    change.writer.stages().stage(QStringLiteral("Remember it"));
+    if (change.policy.hasHooksToRebuild) {
+        if (inherits == hasSkipped(*change.server) && !isPartlyRebuilt(*change.server))
+            return;
+        change.writer.stages().stage(QStringLiteral("Remember it"));
+    }
     change.writer.stages()
         .step(inherits ? StepKind::PutTag : StepKind::DeleteTag, change.server->key(),
               inherits ? skippedText(donor) : QStringLiteral("It can take over again."), OnFailure::Abort)
@@ -301,6 +304,15 @@ Status canClone(const Instance &server, const Instance &donor)
         {server.key.toString(), server.version.text(), donor.key.toString(), donor.version.text()});
 }
 
+InstanceKey cloneDonorOf(const Plan &plan)
+{
+    for (const Stage &stage : plan.stages) {
+        if (const auto clone = std::ranges::find(stage.steps, StepKind::Clone, &Step::kind); clone != stage.steps.end())
+            return clone->other;
+    }
+    return {};
+}
+
 Status rebuild(const Change &change)
 {
     BATON_CHECK(checkIsIdle(change));
@@ -330,7 +342,7 @@ Status rebuild(const Change &change)
     Server restarted = *change.server;
     restarted.instance.semiSync.masterEnabled = restarted.instance.semiSync.available;
     change.writer.attachFormerMaster(restarted, master->key(), OnFailure::Abort).by =
-        accountHolder(change.fleet, master);
+        accountHolder(change.fleet, master, change.server->key());
     stages.stage(QStringLiteral("End its downtime"));
     stages.step(StepKind::EndDowntime, change.server->key(), QStringLiteral("It can take over again."),
                 OnFailure::Continue);

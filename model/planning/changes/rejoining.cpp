@@ -116,10 +116,10 @@ Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
     return Done{};
 }
 
-InstanceKey accountHolder(const FleetSnapshot &fleet, const ServerPtr &master)
+InstanceKey accountHolder(const FleetSnapshot &fleet, const ServerPtr &master, const InstanceKey &attached)
 {
     for (const ServerPtr &replica : fleet.replicasOf(master->key())) {
-        if (answersNow(*replica).ok())
+        if (replica->key() != attached && answersNow(*replica).ok())
             return replica->key();
     }
     return master->key();
@@ -218,7 +218,7 @@ Status rejoin(const Change &change)
         stages.step(StepKind::EndWriting, former.key(), QStringLiteral("The new master accepts the writes."),
                     OnFailure::Abort);
     Step &attach = change.writer.attachFormerMaster(former, master->key(), OnFailure::Abort);
-    attach.by = accountHolder(change.fleet, master);
+    attach.by = accountHolder(change.fleet, master, former.key());
     stages.stage(QStringLiteral("End its downtime"));
     stages.step(StepKind::EndDowntime, former.key(), QStringLiteral("It can take over again."), OnFailure::Continue);
     change.writer.plan().summary = (successorOf(change.fleet, former.key())

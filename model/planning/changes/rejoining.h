@@ -24,8 +24,8 @@ ServerPtr successorOfMaster(const FleetSnapshot &fleet, const Server &replica);
 /// Whether a former master can follow `master`: it must have no transactions that `master` lacks. The error names them.
 Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master);
 
-/// The server to ask for the account that replicas of `master` use: one of these replicas, or `master` itself when none answers.
-InstanceKey accountHolder(const FleetSnapshot &fleet, const ServerPtr &master);
+/// The server to ask for the account that replicas of `master` use: one of them other than `attached`, or else `master` itself.
+InstanceKey accountHolder(const FleetSnapshot &fleet, const ServerPtr &master, const InstanceKey &attached);
 
 /// Plans the rejoin: the server becomes read-only and continues where it stopped. Refused when it has transactions that its successor
 /// lacks.

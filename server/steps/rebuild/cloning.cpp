@@ -190,22 +190,24 @@ StepOutcome copyAndRestart(ServerJobs &jobs, const Step &step, const StepOptions
 
 /// A clone starts with its donor's source. If that master is replaced meanwhile and still runs, the clone would acknowledge commits that
 /// the new master lacks. Persisting semi-sync as OFF does not prevent that, because MySQL applies it only after the IO thread has started.
-/// Returns the statement that undoes the change, or nothing if the value was persisted already.
+/// Returns the statement that undoes the change, or nothing if an operator has persisted the value. One that Baton's account
+/// has persisted is from an interrupted clone.
 Result<QString> skipReplicaStart(ServerJobs &jobs, const InstanceKey &server)
 {
     return jobs.with<QString>(server, kAsk, [](ServerJob &job) -> Result<QString> {
-        const Answer persisted = job.link.ask(
-            QStringLiteral("SELECT VARIABLE_VALUE AS value FROM performance_schema.persisted_variables WHERE "
-                           "VARIABLE_NAME = 'skip_replica_start'"));
+        const Answer persisted = job.link.ask(QStringLiteral(
+            "SELECT VARIABLE_VALUE AS value, SET_USER = SUBSTRING_INDEX(CURRENT_USER(), '@', 1) AS is_own "
+            "FROM performance_schema.persisted_variables LEFT JOIN performance_schema.variables_info "
+            "USING (VARIABLE_NAME) WHERE VARIABLE_NAME = 'skip_replica_start'"));
         if (persisted.error)
             return *persisted.error;
         const ResultSet &row = persisted.sets.first();
         const QString former = row.isEmpty() ? QString() : row.text(QStringLiteral("value"), 0).toUpper();
+        const QString reset = QStringLiteral("RESET PERSIST IF EXISTS skip_replica_start");
         if (former == u"ON" || former == u"1")
-            return QString();
+            return row.flag(u"is_own") ? reset : QString();
         BATON_CHECK(job.link.execute(QStringLiteral("SET PERSIST_ONLY skip_replica_start = ON")));
-        return former.isEmpty() ? QStringLiteral("RESET PERSIST IF EXISTS skip_replica_start")
-                                : QStringLiteral("SET PERSIST_ONLY skip_replica_start = OFF");
+        return former.isEmpty() ? reset : QStringLiteral("SET PERSIST_ONLY skip_replica_start = OFF");
     });
 }
 

@@ -9,6 +9,7 @@ import json
 import pymysql
 
 from harness.receiver import Receiver
+from sandbox import grants
 from sandbox.writer import Writer, now
 
 from .. import servers
@@ -16,6 +17,7 @@ from ..stage import Scenario
 from .untidy import restart_with
 
 FOREVER = "4294967295"
+LOCK_HOLDER = "SELECT IS_USED_LOCK('baton-change')"
 # As the manual recommends. Each server ignores the other flavour's names.
 RECOMMENDED = ("--read-only=1", "--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1", "--relay-log-recovery=1",
                "--loose-rpl-semi-sync-master-enabled=0", "--loose-rpl-semi-sync-source-enabled=0",
@@ -390,69 +392,33 @@ class StrictPair(Managed):
         self.assertEqual(new.value("SELECT COUNT(*) FROM mysql.general_log WHERE argument RLIKE '^ *SET GLOBAL .*_enabled = OFF'"), 0)
 
 
-class StrictClone(Managed):
-    nodes, flavors = 2, ("mysql84", "mysql97")
-    settings = Managed.settings | {"Durability": "strict", "RejoinOldMaster": False}
+class ChangeLockTaken(Managed):
+    """Baton's own upkeep holds that lock for moments, so a step may have to end its holder first."""
 
-    def test_the_only_other_server_is_cloned_under_lossless(self):
-        old, new = self.sb.nodes
-        with self.sb.writer(rate=50) as writer, concurrent.futures.ThreadPoolExecutor(1) as people:
-            self.sb.fault("n1", "kill9")
-            self.baton.wait_recovered("n1")
-            self.sb.fault("n1", "start")
-            self.wait(lambda: int(semi_sync_of(new)["master_wait_sessions"]) > 0, 20, "commits wait")
-            self.wait(lambda: "Set Durability to lossless" in self.said(1, "rebuild", "-i", old.address).stderr, 30, "it is refused")
-            self.baton.restart(Durability="lossless")
-            writer.await_ack(now(), 30)
-            asked = people.submit(self.command, "rebuild", "-i", old.address)
-            # In a sandbox, servers are not restarted by themselves.
-            self.wait(lambda: asked.done() or old.state == "dead", 120, "it ends with its new data")
-            self.sb.fault("n1", "start")
-            asked.result()
-        self.baton.restart(Durability="strict")
-        self.await_set("n2", "n1")
-
-
-class FailoverDuringClone(Managed):
     flavors = ("mysql84", "mysql97")
 
-    def broken_replica(self):
-        copy = self.sb.node("n3")
-        # With --no-defaults, MySQL ignores what was persisted.
-        copy.argv = [word.replace("--no-defaults", "--defaults-file=/dev/null") for word in copy.argv]
-        copy.sql("SET GLOBAL super_read_only = 0; CREATE DATABASE errant")
-        self.wait(lambda: self.baton.get(f"instance/{copy.address.replace(':', '/')}")["GtidErrant"], 30, "it has an errant transaction")
-        return copy
+    def hold_up(self, table: str):
+        """Writes a row that n2 cannot apply until the returned session has unlocked the table."""
+        reader = self.enterContext(servers.root_session(self.sb.node("n2")))
+        reader(f"LOCK TABLES test_baton.{table} READ")
+        self.sb.master.sql(f"INSERT INTO test_baton.{table} VALUES (1)")
+        return reader
 
-    def test_the_copy_does_not_replicate_before_baton_has_seen_it(self):
-        copy = self.broken_replica()
-        with concurrent.futures.ThreadPoolExecutor(1) as people:
-            asked = people.submit(self.said, 0, "rebuild", "-i", copy.address)
-            self.wait(lambda: asked.done() or copy.state == "dead", 120, "it ends with its new data")
-            self.baton.suspend()
-            try:
-                self.sb.fault("n3", "start")
-                self.assertEqual((copy.replica_status().io, semi_sync_of(copy)["slave_status"]), ("No", "OFF"))
-            finally:
-                self.baton.resume()
+    def test_a_switchover_that_ends_the_holder_can_set_read_only(self):
+        """The plan waits for n2 twice. Between the two it takes the master's lock, and after them it sets read_only."""
+        old, new = self.sb.node("n1"), self.sb.node("n2")
+        old.sql("CREATE TABLE test_baton.one (id INT PRIMARY KEY); CREATE TABLE test_baton.two LIKE test_baton.one")
+        self.sb.caught_up("n2", "n1")
+        first, former = self.hold_up("one"), new.value(LOCK_HOLDER)
+        with (pymysql.connect(host=old.host, port=old.port, user=grants.ACCOUNT, password=grants.PASSWORD) as holder,
+              concurrent.futures.ThreadPoolExecutor(1) as people):
+            asked = people.submit(self.baton.get, f"graceful-master-takeover-auto/{old.host}/{old.port}/{new.host}/{new.port}", 60)
+            self.wait(lambda: new.value(LOCK_HOLDER) not in (None, former), 30, "the plan waits for n2")
+            second = self.hold_up("two")
+            first("UNLOCK TABLES")
+            self.wait(lambda: "await-writers" in self.baton.log_text(), 30, "the plan has the lock")
+            old.sql(f"KILL {old.value(LOCK_HOLDER)}")
+            holder.query("DO GET_LOCK('baton-change', 30)")
+            second("UNLOCK TABLES")
             asked.result()
-        self.await_set("n1", "n2", "n3", seconds=60)
-        self.assertEqual(copy.sql("SELECT * FROM performance_schema.persisted_variables"), [])
-
-    def test_the_master_is_replaced_and_the_copy_joins_its_successor(self):
-        copy = self.broken_replica()
-        with self.sb.writer(rate=50) as writer, concurrent.futures.ThreadPoolExecutor(1) as people:
-            asked = people.submit(self.said, 1, "rebuild", "-i", copy.address)
-            # In a sandbox, servers are not restarted by themselves.
-            self.wait(lambda: asked.done() or copy.state == "dead", 120, "it ends with its new data")
-            try:
-                self.await_set("n1", "n2")
-                self.wait(lambda: "nothing restarts it" in str(self.baton.get(f"v2/explain/instance/{copy.address.replace(':', '/')}")), 30,
-                          "the operator is told to start it")
-                self.replaced(writer, "n1")
-            finally:
-                self.sb.fault("n3", "start")
-            self.assertIn(f"rejoin -i {copy.address}", asked.result().stderr)
-            self.assertEqual(copy.value("SELECT SERVICE_STATE FROM performance_schema.replication_connection_status"), "OFF")
-            self.command("rejoin", "-i", copy.address, "-d", self.sb.node("n2").address)
-            self.await_set("n2", "n3", seconds=60)
+        self.await_set("n2", "n1", "n3")

@@ -182,6 +182,7 @@ const QList<Defect> kDefects{
     {"semi-sync-stall warning m", [](Patient &p) { p.startsWith('m', u"rpl_semi_sync_master_enabled"_s, u"ON"_s); }},
     {"master-restart warning m", [](Patient &p) { p.startsWith('a', u"read_only"_s, u"ON"_s); p.policy.recoverNonWriteableMaster = false; }},
     {"read-only-restart critical a", [](Patient &p) { p.startsWith('a', u"read_only"_s, u"OFF"_s); p.proxies = {{.name = u"p"_s, .followsReadOnly = true}}; }},
+    {"skip-replica-start warning a", [](Patient &p) { p.config('a').variables.insert(u"skip_slave_start"_s, {.name = u"skip_replica_start"_s, .value = u"OFF"_s, .atStart = u"ON"_s, .isPersisted = true}); }},
     {"retry-count warning a", [](Patient &p) { p.is('a').replication.retryCount = 10; p.is('a').replication.connectRetrySeconds = 60; }},
     onCandidate("relay-log-info warning a", "relay_log_info_repository=FILE"),
     {"event-scheduler warning a", [](Patient &p) { p.set('m', "event_scheduler=ON"); p.set('a', "event_scheduler=OFF"); p.set('b', "event_scheduler=ON"); }},
@@ -313,7 +314,12 @@ private Q_SLOTS:
                 kDefects[random.bounded(int(kDefects.size()))].cause(p);
             const QList<Cure::Step> steps = p.cure().steps;
             QVERIFY(std::ranges::is_sorted(steps, {}, &Cure::Step::stage));
-            QVERIFY(std::ranges::count(steps, CureStage::MyCnf, &Cure::Step::stage) <= 1);
+            // Servers with SET PERSIST need fewer lines than those without it.
+            QSet<bool> canPersist;
+            const Cluster cluster = p.fleet.cluster();
+            for (const ServerPtr &one : cluster.servers)
+                canPersist << (one->instance.version.isMySqlFamily() && one->instance.version.isAtLeast(8));
+            QVERIFY(std::ranges::count(steps, CureStage::MyCnf, &Cure::Step::stage) <= canPersist.size());
             for (const Cure::Step &step : steps) {
                 const QString lines = step.lines.join(u' ');
                 QVERIFY2(!lines.contains(u"master_enabled=ON") || step.stage == CureStage::SemiSync, qPrintable(lines));

@@ -4,6 +4,7 @@
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
+#include "model/topology/skippedtransactions.h"
 #include "tests/unit/decisions/replacedmaster.h"
 
 using namespace baton;
@@ -119,7 +120,7 @@ private Q_SLOTS:
         const Result<Plan> plan = planned(none);
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(stagesOf(*plan),
-                 (QStringList{u"Copy the data!: clone m -> b"_s, u"Verify the copy: await-copy m -> a"_s,
+                 (QStringList{u"Copy the data!: clone m -> b"_s, u"Verify the copy: await-copy m -> a, delete-tag m"_s,
                               u"Attach as a replica: attach m -> a"_s, u"End its downtime: end-downtime m"_s}));
         QCOMPARE(plan->summary, u"Rebuild m:3306 from b:3306, and let it replicate from a:3306."_s);
         QCOMPARE(plan->warnings,
@@ -127,6 +128,31 @@ private Q_SLOTS:
         QCOMPARE(plan->knownLoss, 3);
         QVERIFY(!changedBy(*plan).contains(keyOf(a)));
         QVERIFY(!changedBy(*plan).contains(keyOf(b)));
+    }
+
+    /// The clone deletes its account.
+    void aBrokenReplicaIsNotAskedForTheReplicationAccount()
+    {
+        FleetBuilder servers;
+        servers.master(m).gtids(upTo(100));
+        servers.replica(a).gtids(upTo(100), upTo(100)).with([](Server &s) { s.instance.gtidErrant = u"x:1"_s; });
+        Policy byHooks;
+        byHooks.hasHooksToRebuild = true;
+        const Result<Plan> plan = planChange(snapshotOf(servers), {kRebuildCommand.toString(), keyOf(a)}, byHooks);
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        const Step &attach = plan->stages.at(plan->stages.size() - 2).steps.first();
+        QVERIFY(attach.kind == StepKind::Attach);
+        QCOMPARE(attach.by.host, m);
+    }
+
+    void aServerWithHalfACopyIsNotReattached()
+    {
+        const Untidy halfCopied = with(m, [](Server &s) {
+            s.instance.replication.master = {u"//"_s + a, 3306};
+            s.marks.tags.insert(kSkippedTag.toString(), kUnfinishedRebuild.toString());
+        });
+        refuses(planChange(fleet(halfCopied, none), {u"reattach-replica-master-host"_s, keyOf(m)}, Policy()),
+                u"its rebuild has not finished. Repeat it: rebuild -i m:3306"_s);
     }
 
     void noCloneBeginsFromADonorWhoseCommitsWaitForIt()

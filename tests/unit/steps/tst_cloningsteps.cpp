@@ -25,6 +25,7 @@ struct Copying : ServerStage {
     QSet<QString> withPlugin;
     QString donors;
     bool mayPersist = true;
+    bool isPersistedByBaton = false;
     QString skipsStart, skipsStartAtCopy; ///< the persisted skip_replica_start of `d`; empty if there is none
 
     Copying() : ServerStage(Flavor::MySQL)
@@ -74,8 +75,9 @@ struct Copying : ServerStage {
     }
     Answer persist(const QString &statement)
     {
+        const ResultSet row = oneRow({{u"value"_s, skipsStart}, {u"is_own"_s, isPersistedByBaton ? u"1"_s : u"0"_s}});
         if (statement.startsWith(u"SELECT"))
-            return {{skipsStart.isEmpty() ? ResultSet() : oneRow({{u"value"_s, skipsStart}})}, {}};
+            return {{skipsStart.isEmpty() ? ResultSet() : row}, {}};
         if (!mayPersist)
             return {{}, ScriptedSession::error(kLacksPersistPrivilege)};
         skipsStart = statement.startsWith(u"SET PERSIST_ONLY") ? statement.section(u' ', -1) : QString();
@@ -212,6 +214,16 @@ private Q_SLOTS:
         stage.options.isEnding = [] { return true; };
         QVERIFY(!stage.run(StepKind::Clone, u"d"_s, u"b"_s).status.ok());
         QCOMPARE(stage.skipsStart, u"ON"_s);
+    }
+
+    void aCloneRemovesWhatAnInterruptedOneHasPersisted()
+    {
+        ManagedCopying stage;
+        stage.skipsStart = u"ON"_s;
+        stage.isPersistedByBaton = true;
+        QVERIFY(stage.run(StepKind::Clone, u"d"_s, u"b"_s).status.ok());
+        QCOMPARE(stage.skipsStartAtCopy, u"ON"_s);
+        QCOMPARE(stage.skipsStart, QString());
     }
 
     /// The grants of earlier releases lack the privilege.
