@@ -19,11 +19,11 @@ void PermittedSession::forgetAlong()
     m_responses.clear();
 }
 
-/// Ends in an error unless this session has got the lock: no variable can be set to NULL.
+/// Ends in an error unless this session has got the lock: 2 is no value of autocommit. NULL would switch it off.
 static QString lockOrFail()
 {
     return lockQuestion(0)
-        + QStringLiteral("; SET SESSION autocommit = IF(IS_USED_LOCK('baton-change') = CONNECTION_ID(), 1, NULL)");
+        + QStringLiteral("; SET SESSION autocommit = IF(IS_USED_LOCK('baton-change') = CONNECTION_ID(), 1, 2)");
 }
 
 Answer PermittedSession::ask(const QString &statements)
