@@ -85,7 +85,8 @@ std::optional<ClusterProblem> replicationProblem(const Cluster &cluster, const S
         problem.action = {u"find-binlogs"};
         return withRebuild(problem);
     }
-    if (!link.master.isDetached()
+    // From a master that was replaced, it would fetch transactions that the new one lacks.
+    if (!link.master.isDetached() && !(source && isLostInRecovery(source->marks))
         && (link.ioThread == ThreadState::Stopped || link.sqlThread == ThreadState::Stopped)) {
         problem.action = {u"check-stop"};
         problem.commands = {{u"start-replica"_s, replica.key()}};
@@ -224,6 +225,10 @@ void addMembers(const Explanation &told, Found &found)
 {
     for (const ServerPtr &server : told.ofCluster ? told.cluster->servers : QList{told.server}) {
         const Instance &instance = server->instance;
+        if (instance.isReplica() && isPartlyRebuilt(*server) && !instance.replicaRunning()) {
+            found.independent << unfinishedRebuildProblem(*server);
+            continue;
+        }
         if (instance.isReplica() && hasSkipped(*server))
             found.independent << warningAbout(*server, u"skipped", {skippedText(*server)},
                                               {u"rebuild-or-compare", {untagLine(*server)}});

@@ -220,7 +220,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"failover-loses", u"The failover that follows loses at least %1."},
     {u"may-lose-rows", u"It can lose acknowledged rows, and leaves two masters if %1 still runs."},
     {u"may-add-master", u"If the cluster has had another master, this can make a split brain, and rows may be missing."},
-    {u"deletes-data-again", u"It deletes all data there. Make sure first that the previous hook has ended."},
+    {u"deletes-data-again", u"It deletes all data there. Make sure first that the previous hook or clone has ended."},
     {u"deletes-data", u"It deletes all data there, including what only that server has."},
 });
 // clang-format on

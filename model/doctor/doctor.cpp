@@ -46,6 +46,7 @@ constexpr QStringView kDurabilityRule = u"durability";
 constexpr auto kManagedRules = std::to_array<QStringView>(
     {u"semi-sync", u"semi-sync-replicas", u"semi-sync-wait-point", u"semi-sync-timeout", u"semi-sync-delayed"});
 constexpr QStringView kDetachedRule = u"detached";
+constexpr QStringView kRebuildRule = u"unfinished-rebuild";
 
 // Within one severity, results have this order.
 // clang-format off
@@ -54,6 +55,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {kEngineRule, To::All, Part::Variables, binlogEngine, u"the binlog is in InnoDB"},
     {u"no-writer", To::AsyncWriters, Part::Variables, noWriter, u"the master is read-only"},
     {kDetachedRule, To::All, Part::Variables, detached, u"a read-only server has neither a source nor replicas"},
+    {kRebuildRule, To::All, Part::Variables, unfinishedRebuild, u"a clone is running, or a rebuild has not finished"},
     {u"privileges", To::All, Part::Variables, nullptr, u"Baton's account may not promote the best candidate"},
     {u"login", To::All, Part::Variables, nullptr, u"a replica refuses Baton's new connections"},
     {u"clear-text-password", To::All, Part::Variables, clearTextPassword, u"Baton's password is sent in clear text"},
@@ -268,14 +270,15 @@ void examine(const Overview &all, const std::vector<Subject> &subjects, const QS
             addResult(checks, kRouteRule, all.master.key, wrongRoute(proxy));
     }
     for (const DoctorRule &rule : kDoctorRules) {
-        if (silenced.contains(rule.name) || (isDetached && rule.name != kDetachedRule))
+        if (silenced.contains(rule.name) || (isDetached && rule.name != kDetachedRule && rule.name != kRebuildRule))
             continue;
         if (all.isManaged && std::ranges::find(kManagedRules, rule.name) != kManagedRules.end())
             continue;
         if (hasInnoDbBinlog && (rule.name == u"sync-binlog" || rule.name.startsWith(u"semi-sync")))
             continue;
         for (const Subject &s : subjects) {
-            if (!applies(rule.scope, s))
+            // The other remedies would put a server with half of its data into service.
+            if (!applies(rule.scope, s) || (rule.name != kRebuildRule && unfinishedRebuild(s)))
                 continue;
             const bool hasMaster =
                 rule.scope != To::Candidates || isReadable(rule, all.master.key, all.masterConfig, checks);

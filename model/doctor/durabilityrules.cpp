@@ -59,10 +59,26 @@ Verdict relayLogRecovery(const Subject &s)
         s.setAtStart(name, u"ON"_s)};
 }
 
+Verdict unfinishedRebuild(const Subject &s)
+{
+    if (s.config.isBeingCloned)
+        return Advice{
+            QStringLiteral("A clone is replacing its data."),
+            QStringLiteral(
+                "Change nothing there until the clone has ended. performance_schema.clone_status shows its state.")};
+    const bool isIdle = s.instance.readOnly && !s.instance.replicaRunning();
+    if (!isIdle || !(s.config.hasFailedClone || isPartlyRebuilt(s.server)))
+        return {};
+    return Advice{
+        QStringLiteral("Its rebuild has not finished, so it may lack data."),
+        QStringLiteral("Do not start its replication, and do not make it writable. To see what to do, run: %1")
+            .arg(command(u"-c explain"_s, s.instance.key))};
+}
+
 Verdict skipReplicaStart(const Subject &s)
 {
     const ServerConfig::Variable variable = s.config.variables.value(u"skip_slave_start"_s);
-    if (!variable.isPersisted || variable.atStart != u"ON" || isPartlyRebuilt(s.server)) // a running clone needs it
+    if (!variable.isPersisted || variable.atStart != u"ON")
         return {};
     return Advice{
         QStringLiteral("skip_replica_start=ON is persisted, so the server does not replicate after a restart. "

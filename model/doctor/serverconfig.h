@@ -38,10 +38,11 @@ struct ServerConfig {
     QStringList users;    ///< sorted
     QStringList accounts; ///< `user@host`, sorted; empty if only the user names may be read
     std::optional<QString> binlogFilters;
-    QString utcOffsets;                               ///< of its time zone in January and July; empty if unknown
-    std::optional<bool> startsAsReplica;              ///< MariaDB's init_rpl_role
-    QString queryUser;                                ///< the user that ReplicationCredentialsQuery returns
-    QStringList memoryTables, nativePasswordAccounts; ///< those that the login may see; only the command reads them
+    QString utcOffsets;                                 ///< of its time zone in January and July; empty if unknown
+    std::optional<bool> startsAsReplica;                ///< MariaDB's init_rpl_role
+    QString queryUser;                                  ///< the user that ReplicationCredentialsQuery returns
+    QStringList memoryTables, nativePasswordAccounts;   ///< those that the login may see; only the command reads them
+    bool isBeingCloned = false, hasFailedClone = false; ///< which has deleted its data; only the command reads them
     bool isFoundByAddress = false;     ///< the service would know it by its IP address, whatever the doctor calls it
     qsizetype unidentifiedReaders = 0; ///< binlog readers that were not found as replicas
     // Only the command tries these logins.

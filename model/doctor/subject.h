@@ -105,6 +105,7 @@ Verdict syncBinlog(const Subject &s);
 Verdict binlogEngine(const Subject &s);
 Verdict flushLog(const Subject &s);
 Verdict relayLogRecovery(const Subject &s);
+Verdict unfinishedRebuild(const Subject &s);
 Verdict skipReplicaStart(const Subject &s);
 Verdict binlogProgram(const Subject &s);
 Verdict unsavedRebuild(const Subject &s);

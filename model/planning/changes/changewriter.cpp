@@ -378,11 +378,7 @@ Status ChangeWriter::reattach(const InstanceKey &key)
     const InstanceKey detached = server->instance.replication.master;
     if (!detached.isDetached())
         return cannotPlan(u"not-detached", QStringLiteral("%1 is not detached"), {key.toString()});
-    if (isPartlyRebuilt(*server))
-        return cannotPlan(u"skipped",
-                          QStringLiteral("%2. Repeat it: rebuild -i %1; or, if you know that the server has all data: "
-                                         "untag -i %1 -tag baton-skipped"),
-                          {key.toString(), skippedText(*server)});
+    BATON_CHECK(checkIsNotPartlyRebuilt(*server));
     const InstanceKey master = detached.reattached();
     if (mastersAbove(m_fleet, master).contains(key))
         return cannotPlan(u"replication-loop",

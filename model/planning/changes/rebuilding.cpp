@@ -169,9 +169,15 @@ Result<ServerPtr> masterToFollow(const Change &change)
         return master;
     if (const ServerPtr successor = successorOf(change.fleet, change.server->key()))
         return successor;
+    // A clone of the master has no source, like a replica that was reset.
+    const ClusterPtr own = change.fleet.clusterOf(change.server->key());
+    if (const InstanceKey left = own ? masterLeftBy(*own) : InstanceKey();
+        left.isValid() && change.fleet.find(left) && change.order.orderer == Orderer::Person)
+        return masterInOffice(change.fleet, left);
     return cannotPlan(
         u"no-successor",
-        QStringLiteral("no server is known to have taken over from %1; name the server to be copied: -d HOST:PORT"),
+        QStringLiteral(
+            "no server is known to have taken over from %1; name the server to be copied: rebuild -i %1 -d HOST:PORT"),
         {change.name()});
 }
 
@@ -217,7 +223,7 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
             return QString();
         plan.warn(u"rebuild-not-needed",
                   QStringLiteral("%1 has nothing that %2 lacks, and can replicate from it as it is, unless the binary "
-                                 "logs that it needs are gone: rejoin -i %1"),
+                                 "logs that it needs are gone: rejoin -i %1 -d %2"),
                   {change.name(), master->key().toString()});
         return QString();
     }

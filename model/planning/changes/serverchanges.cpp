@@ -204,6 +204,7 @@ Status startReplica(const Change &change)
 {
     say(change, QStringLiteral("Start the replication of %1."));
     BATON_CHECK(checkReplicates(change));
+    BATON_CHECK(checkIsNotPartlyRebuilt(*change.server));
     if (change.server->instance.replication.sqlThread == ThreadState::Stopped)
         BATON_CHECK(checkMayStartAnew(change));
     only(change, QStringLiteral("Start replication"), StepKind::StartReplication,
@@ -428,6 +429,8 @@ void warnOfMissingTransactions(const Change &change, const Cluster &cluster)
 Status makeWriteable(const Change &change)
 {
     BATON_CHECK(checkMayBeWritable(change));
+    if (change.fleet.replicasOf(change.server->key()).isEmpty()) // otherwise somebody has made it a master
+        BATON_CHECK(checkIsNotPartlyRebuilt(*change.server));
     const Cluster cluster = clusterAround(change.fleet, change.server->key());
     const Status isOnlyMaster = checkNotReplaced(cluster, *change.server);
     if (change.order.orderer != Orderer::Person) {

@@ -7,6 +7,17 @@
 
 namespace baton {
 
+/// Such a server must neither replicate nor take writes.
+inline Status checkIsNotPartlyRebuilt(const Server &server)
+{
+    if (!isPartlyRebuilt(server))
+        return Done{};
+    return cannotPlan(u"skipped",
+                      QStringLiteral("%2. Repeat it: rebuild -i %1; or, if you know that the server has all data: "
+                                     "untag -i %1 -tag baton-skipped"),
+                      {server.key().toString(), skippedText(server)});
+}
+
 /// The server and those below it. In a ring, that ends before the server's own source.
 inline QList<InstanceKey> withServersBelow(const FleetSnapshot &fleet, const Server &server)
 {

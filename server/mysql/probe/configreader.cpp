@@ -69,8 +69,10 @@ public:
         readZoneAndRole();
         if (!request.credentialsQuery.isEmpty())
             readQueryUser(request.credentialsQuery);
-        if (request.isThorough)
+        if (request.isThorough) {
             readRestartHazards();
+            readCloneState();
+        }
         if (m_instance.isReplica()) {
             m_config.statements = remedyStatements(m_instance);
             const ResultSet period = query(ConfigPart::Heartbeat, ReplicationWords(m_instance).askHeartbeat(),
@@ -214,6 +216,19 @@ private:
         if (m_instance.version.isMySqlFamily() && m_instance.version.majorText() == u"8.0")
             m_config.nativePasswordAccounts = valuesOf(
                 u"SELECT DISTINCT User FROM mysql.user WHERE plugin = 'mysql_native_password' AND User NOT LIKE 'mysql.%' ORDER BY 1"_s);
+    }
+
+    /// The tables exist only with the clone plugin.
+    void readCloneState()
+    {
+        if (!m_instance.version.isMySqlFamily() || !m_instance.version.isAtLeast(8, 0, 17))
+            return;
+        const QStringList state = valuesOf(
+            u"SELECT STATE FROM performance_schema.clone_status WHERE DESTINATION = 'LOCAL INSTANCE' AND (STATE = "
+            "'In Progress' OR ID IN (SELECT ID FROM performance_schema.clone_progress WHERE STAGE = 'DROP DATA' AND "
+            "STATE <> 'Not Started'))"_s);
+        m_config.isBeingCloned = state.contains(u"In Progress");
+        m_config.hasFailedClone = state.contains(u"Failed");
     }
 
     /// Then commits can hold the binlog's lock: on MariaDB always, on MySQL during a rotation. The last probe may be too old to show it.

@@ -3,6 +3,7 @@
 """Clones under a durability policy, while the master or Baton fails."""
 
 import concurrent.futures
+import json
 import subprocess
 
 from sandbox import grants
@@ -107,47 +108,78 @@ class ClonedPair(Managed):
     def tags(self) -> str:
         return self.command("tags", "-i", self.copy.address)
 
-    def doctor(self) -> str:
-        return subprocess.run([self.baton.binary, "doctor", "-config", str(self.baton.config)],
-                              capture_output=True, text=True, timeout=60, check=False).stdout
+    def advice(self) -> list[str]:
+        """What the doctor finds on the copy."""
+        done = subprocess.run([self.baton.binary, "doctor", "-json", "-config", str(self.baton.config)],
+                              capture_output=True, text=True, timeout=60, check=False)
+        return [check["consequence"] for cluster in json.loads(done.stdout)["clusters"] for check in cluster["checks"]
+                if self.copy.address in check["servers"]]
+
+    def detach(self) -> None:
+        """MySQL blocks all reads of variables for up to a second while it switches semi-sync off."""
+        self.command("detach-replica", "-i", self.copy.address)
+        self.wait(lambda: semi_sync_of(self.sb.master)["master_enabled"] == "OFF", 30, "the master commits alone")
+
+    def start_clone(self, people: concurrent.futures.Executor) -> None:
+        self.detach()
+        people.submit(self.baton.get, f"rebuild/{self.copy.host}/{self.copy.port}", 120)
+
+    def repeat_clone(self) -> None:
+        with concurrent.futures.ThreadPoolExecutor(1) as people:
+            asked = people.submit(self.command, "rebuild", "-i", self.copy.address)
+            self.wait(lambda: asked.done() or self.copy.state == "dead", 120, "it ends with its new data")
+            self.assertFalse(asked.done(), asked.done() and asked.exception())
+            self.sb.fault("n2", "start")
+            asked.result()
+        self.await_set("n1", "n2", seconds=60)
+        self.assertEqual((self.tags().strip(), self.copy.sql(PERSISTED)), ("", []))
 
     def test_a_clone_that_baton_did_not_see_to_its_end_is_repeated(self):
         self.copy.sql("SET GLOBAL super_read_only = 0; INSTALL PLUGIN clone SONAME 'mysql_clone.so'; "
                       "SET GLOBAL clone_max_data_bandwidth = 1")
-        self.command("detach-replica", "-i", self.copy.address)
         with concurrent.futures.ThreadPoolExecutor(1) as people:
-            people.submit(self.baton.get, f"rebuild/{self.copy.host}/{self.copy.port}", 120)
+            self.start_clone(people)
             self.wait(lambda: self.copy.sql(COPYING), 60, "it copies")
             self.baton.kill9()
+        self.assertEqual(self.advice(), ["A clone is replacing its data."])
         self.copy.sql(f"KILL {self.copy.value('SELECT PID FROM performance_schema.clone_status')}")
         self.baton.start()
         self.wait(lambda: not self.open_plans(), 60, "the plan has ended")
         self.assertIn("baton-skipped=unfinished-rebuild", self.tags())
         self.wait_printed("its rebuild has not finished", "explain", "-i", self.copy.address)
         self.assertIn("its rebuild has not finished", self.said(1, "reattach-replica-master-host", "-i", self.copy.address).stderr)
+        self.assertEqual(self.advice(), ["Its rebuild has not finished, so it may lack data."])
         self.assertNotEqual(self.copy.sql(PERSISTED), [])
 
         self.copy.sql("SET GLOBAL clone_max_data_bandwidth = 0")
-        with concurrent.futures.ThreadPoolExecutor(1) as people:
-            asked = people.submit(self.command, "rebuild", "-i", self.copy.address)
-            self.wait(lambda: asked.done() or self.copy.state == "dead", 120, "it ends with its new data")
-            self.sb.fault("n2", "start")
-            asked.result()
-        self.await_set("n1", "n2", seconds=60)
-        self.assertEqual((self.tags().strip(), self.copy.sql(PERSISTED)), ("", []))
+        self.repeat_clone()
 
-    def test_the_doctor_reports_what_an_interrupted_clone_has_persisted(self):
-        self.assertNotIn("skip-replica-start", self.doctor())
-        self.copy.sql("SET PERSIST_ONLY skip_replica_start = ON")
-        self.copy.fault("stop")
-        self.copy.fault("start")
-        self.copy.sql("START REPLICA")
-        self.wait(lambda: "RESET PERSIST IF EXISTS skip_replica_start" in self.doctor(), 60, "the doctor reports it")
+    def complete_without_baton(self) -> None:
+        with concurrent.futures.ThreadPoolExecutor(1) as people:
+            self.start_clone(people)
+            self.wait(lambda: self.copy.state == "dead", 120, "it ends with its new data")
+            self.baton.kill9()
+        self.sb.fault("n2", "start")
+        self.baton.start()
+        self.wait(lambda: not self.open_plans(), 60, "the plan has ended")
+        self.wait_printed("its rebuild has not finished", "explain", "-i", self.copy.address)
+
+    def test_a_clone_that_completes_without_baton_can_be_repeated(self):
+        self.complete_without_baton()
+        self.assertIn("its rebuild has not finished", self.said(1, "set-writeable", "-i", self.copy.address).stderr)
+        self.repeat_clone()
+
+    def test_a_clone_that_completes_without_baton_can_be_kept(self):
+        self.complete_without_baton()
+        self.command("untag", "-i", self.copy.address, "-tag", "baton-skipped")
+        self.command("rejoin", "-i", self.copy.address, "-d", self.sb.master.address)
+        self.await_set("n1", "n2", seconds=60)
+        self.assertIn("skip_replica_start=ON is persisted", str(self.advice()))
         self.copy.sql("RESET PERSIST IF EXISTS skip_replica_start")
-        self.assertNotIn("skip-replica-start", self.doctor())
+        self.assertNotIn("skip_replica_start", str(self.advice()))
 
     def test_a_clone_that_is_refused_leaves_no_tag(self):
-        self.command("detach-replica", "-i", self.copy.address)
+        self.detach()
         self.copy.sql(f"SET GLOBAL super_read_only = 0; SET sql_log_bin = 0; REVOKE CLONE_ADMIN ON *.* FROM {grants.ACCOUNT}")
         self.assertIn("CLONE_ADMIN", self.said(1, "rebuild", "-i", self.copy.address).stderr)
         self.assertNotIn("baton-skipped", self.tags())

@@ -187,7 +187,7 @@ private Q_SLOTS:
         QCOMPARE(
             plan->warnings,
             QStringList{u"m:3306 has nothing that a:3306 lacks, and can replicate from it as it is, unless the binary "
-                        "logs that it needs are gone: rejoin -i m:3306"_s});
+                        "logs that it needs are gone: rejoin -i m:3306 -d a:3306"_s});
     }
 
     void whereThereAreHooksTheyDoIt()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/assessment/assess.h"
 #include "model/assessment/preview.h"
+#include "model/topology/skippedtransactions.h"
 #include "server/usecases/explain/analysing.h"
 #include "tests/support/loglines.h"
 #include "tests/support/testmain.h"
@@ -399,6 +400,32 @@ private Q_SLOTS:
         VirtualTime::pass(60s);
         QVERIFY(shop.service->real.assessments.all().first().state() == ClusterState::Ok);
         QCOMPARE(shop.site.openAlerts(), QStringList());
+    }
+
+    void aServerWithHalfACopyIsOnlyRebuilt_data()
+    {
+        QTest::addColumn<bool>("hasSource");
+        QTest::newRow("a copy of a replica") << true;
+        QTest::newRow("a copy of the master") << false;
+    }
+    void aServerWithHalfACopyIsOnlyRebuilt()
+    {
+        QFETCH(bool, hasSource);
+        Site site;
+        QCOMPARE(site.verdict(), u"ok");
+        site.stop(u"b"_s);
+        if (!hasSource)
+            site.servers.with(u"b"_s, [](MemoryServer &b) { b.link = {}; });
+        QVERIFY(site.service->real.decisionLog
+                    .submit(decision::putTag(u"node"_s, site.world.clock.wall(), {u"b"_s, 3306}, kSkippedTag.toString(),
+                                             kUnfinishedRebuild.toString()))
+                    .applied());
+        QCOMPARE(site.verdict(), u"warning, unfinished-rebuild b");
+        QVERIFY(site.last.problems.first().commands.isEmpty());
+        QVERIFY(site.service->make(hasSource ? u"start-replica"_s : u"set-writeable"_s, u"b"_s)
+                    .contains(u"its rebuild has not finished"));
+        const Result<Plan> again = site.service->changes.preview({u"rebuild"_s, {u"b"_s, 3306}});
+        QVERIFY(again.ok() || again.error().reason.code == u"no-clone");
     }
 
     void aResetReplicaIsNoMasterUntilSomebodyPromotesIt()
