@@ -246,6 +246,9 @@ Result<Plan> TopologyChanges::planNow(ServerJobs &jobs, const ChangeOrder &order
         concerned << fleet.keyOf(order.server) << fleet.keyOf(order.destination);
         if (withNeighbours)
             concerned << neighboursOf(fleet, order.server);
+        // It may respond again: MySQL blocks probes for up to a second while it switches semi-sync off.
+        if (!plan.ok() && plan.error().reason.code == u"unreachable" && order.orderer == Orderer::Person)
+            concerned << InstanceKey::parse(plan.error().reason.args.value(0)).valueOr({});
         concerned.removeIf([&](const InstanceKey &key) { return asked.contains(key) || !fleet.find(key); });
         if (concerned.isEmpty())
             return plan;

@@ -115,13 +115,8 @@ class ClonedPair(Managed):
         return [check["consequence"] for cluster in json.loads(done.stdout)["clusters"] for check in cluster["checks"]
                 if self.copy.address in check["servers"]]
 
-    def detach(self) -> None:
-        """MySQL blocks all reads of variables for up to a second while it switches semi-sync off."""
-        self.command("detach-replica", "-i", self.copy.address)
-        self.wait(lambda: semi_sync_of(self.sb.master)["master_enabled"] == "OFF", 30, "the master commits alone")
-
     def start_clone(self, people: concurrent.futures.Executor) -> None:
-        self.detach()
+        self.command("detach-replica", "-i", self.copy.address)
         people.submit(self.baton.get, f"rebuild/{self.copy.host}/{self.copy.port}", 120)
 
     def repeat_clone(self) -> None:
@@ -179,7 +174,7 @@ class ClonedPair(Managed):
         self.assertNotIn("skip_replica_start", str(self.advice()))
 
     def test_a_clone_that_is_refused_leaves_no_tag(self):
-        self.detach()
+        self.command("detach-replica", "-i", self.copy.address)
         self.copy.sql(f"SET GLOBAL super_read_only = 0; SET sql_log_bin = 0; REVOKE CLONE_ADMIN ON *.* FROM {grants.ACCOUNT}")
         self.assertIn("CLONE_ADMIN", self.said(1, "rebuild", "-i", self.copy.address).stderr)
         self.assertNotIn("baton-skipped", self.tags())

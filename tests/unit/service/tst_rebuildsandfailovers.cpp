@@ -198,6 +198,22 @@ private Q_SLOTS:
         QVERIFY(isStopped);
     }
 
+    void aMasterThatHasMissedItsLastProbeIsAskedAgain()
+    {
+        Site site(DurabilityPolicy::Unmanaged, u"a c"_s);
+        site.spoil(u"detached"_s);
+        site.servers.kill(u"a"_s);
+        QVERIFY(site.service->until([&] {
+            return !site.service->watch.fleet()->find({u"a"_s, 3306})->observation.valid();
+        }));
+        site.servers.start(u"a"_s);
+        site.servers.with(u"a"_s, [](MemoryServer &a) {
+            a.variables[u"read_only"_s] = a.variables[u"super_read_only"_s] = u"OFF"_s;
+        });
+        const Result<Plan> plan = site.service->changes.preview({u"rebuild"_s, {u"c"_s, 3306}});
+        QCOMPARE(plan.ok() ? QString() : plan.error().message, QString());
+    }
+
     void thePreviewCountsOnlyErrantTransactions()
     {
         Site site(DurabilityPolicy::Lossless, u"a b c"_s);
