@@ -178,6 +178,33 @@ private Q_SLOTS:
         QCOMPARE(site.servers.picture(), u"b* c<b");
     }
 
+    /// It would fetch what only the old master has.
+    void aStoppedReplicaOfAReplacedMasterIsNotStarted()
+    {
+        Site site(DurabilityPolicy::Unmanaged);
+        site.policy.rejoinOldMaster = false;
+        site.start(DurabilityPolicy::Unmanaged);
+        site.servers.write(u"a"_s);
+        QCOMPARE(site.verdict(), u"ok");
+        site.servers.kill(u"c"_s);
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.verdict(), u"not-ready, old-master-down a, lost-replica-down c");
+        const Services &real = site.service->real;
+        site.servers.start(u"a"_s);
+        site.servers.start(u"c"_s);
+        site.stop(u"c"_s);
+        site.servers.with(u"c"_s, [](MemoryServer &c) { c.commit(); }); // so that Baton does not move it
+        (void)site.verdict();
+        const Clusters clusters(real.watched, site.policy);
+        const Explanation told =
+            *Analysing(real.watched, clusters).explain(InstanceKey{u"c"_s, 3306}, real.backendSync.node(), site.policy);
+        const QList<ClusterProblem> problems = assess(told, OpenItems()).problems;
+        const auto stopped =
+            std::ranges::find_if(problems, [](const auto &one) { return one.what.code == u"not-replicating"; });
+        QVERIFY(stopped != problems.end());
+        QVERIFY(stopped->commands.isEmpty());
+    }
+
     void aLossStaysUntilItIsAcknowledged()
     {
         Site site(DurabilityPolicy::Unmanaged);
