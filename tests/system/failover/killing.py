@@ -88,7 +88,9 @@ class Killing(Failover):
         lines = self.log_lines(recovery["UID"])
         witnesses = [line for line in lines if line.startswith("Evidence from ")]
         self.assertEqual(len(witnesses), 4, lines)
-        self.assertTrue(all("master-dead" in line for line in witnesses), witnesses)
+        # Baton and at least one replica. Another may have only just lost its connection, which proves nothing.
+        self.assertGreaterEqual(sum("master-dead" in line for line in witnesses), 2, witnesses)
+        self.assertFalse(any("master-alive" in line for line in witnesses), witnesses)
 
     def check_marks(self, successor) -> None:
         self.wait(lambda: self.baton.instance("n1")["IsDowntimed"], 5, "the old master is in downtime")
