@@ -83,8 +83,10 @@ RepairNeed repairNeedOf(const FleetSnapshot &fleet, const Server &server, const 
     }
     const bool isRestarting = !claimHolder(server, ClaimKind::Restart).isEmpty();
     if ((policy.rejoinOldMaster || hasMissedFailover(server)) && !isRestarting) {
+        const std::optional<PendingRepair> &pending = server.marks.record->repair;
+        const bool needsGtidFirst = pending && pending->usesGtid && !instance.usesGtid();
         if (const ServerPtr successor = masterMissedBy(fleet, server))
-            return needOf(Move, successor);
+            return needOf(needsGtidFirst ? Stored : Move, successor);
     }
     if (const ServerPtr master = masterAfterMissedSwitchover(fleet, server); master && master->observation.valid())
         return needOf(MoveAfterSwitchover, master);

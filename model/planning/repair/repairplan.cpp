@@ -139,6 +139,13 @@ std::optional<PendingRepair> remainderBelowNewMaster(const FleetSnapshot &fleet,
     return repair;
 }
 
+/// A replica below a replaced master cannot be moved to the new one without the GTID that a rollback has switched off.
+bool lacksGtidToLeave(const FleetSnapshot &fleet, const PendingRepair &repair, const Server &server)
+{
+    const ServerPtr source = masterOf(fleet, server.key());
+    return repair.usesGtid && !server.instance.usesGtid() && source && isLostInRecovery(source->marks);
+}
+
 Status writeSource(const Change &change, const PendingRepair &repair)
 {
     const InstanceKey present = change.fleet.keyOf(change.server->instance.replication.master);
@@ -182,6 +189,15 @@ Status writeLinkSettings(const Change &change, const PendingRepair &repair)
     if (lacksDelay)
         addRepairStep(change, StepKind::SetDelay).text = QString::number(*repair.delay);
     return Done{};
+}
+
+/// A replaced master may never send the relay log again, so all of it must be applied first.
+Status writeGtidToLeave(const Change &change, const PendingRepair &repair)
+{
+    BATON_CHECK(answersNow(*change.server));
+    if (!hasAppliedAll(change.server->instance))
+        return cannotPlan(u"still-applying", QStringLiteral("%1 is still applying its relay log"), {change.name()});
+    return writeLinkSettings(change, repair);
 }
 
 void writeSemiSync(const Change &change, const PendingRepair &repair)
@@ -241,8 +257,13 @@ Result<Plan> planRepair(const FleetSnapshot &known, const ChangeOrder &order, co
     BATON_TRY(server, writer.known(order.server));
     const std::optional<PendingRepair> due =
         isGoneAsMaster(fleet, repair, *server) ? remainderBelowNewMaster(fleet, repair, *server) : repair;
-    if (!due)
+    plan.summary = QStringLiteral("Finish what an earlier plan could not do on %1.").arg(server->key().toString());
+    if (!due) {
+        if (lacksGtidToLeave(fleet, repair, *server))
+            BATON_CHECK(writeGtidToLeave({fleet, order, policy, server, {}, MethodsAllowed::Any, writer}, repair));
+        writer.finish();
         return plan;
+    }
     const ServerPtr master = fleet.find(due->master);
     BATON_CHECK(answersNow(*server));
     BATON_CHECK(checkIsNotBeingReplaced(master));
@@ -258,7 +279,6 @@ Result<Plan> planRepair(const FleetSnapshot &known, const ChangeOrder &order, co
     if (plan.stages.isEmpty())
         BATON_CHECK(writeLinkSettings(change, *due));
     writer.finish();
-    plan.summary = QStringLiteral("Finish what an earlier plan could not do on %1.").arg(change.name());
     return plan;
 }
 

@@ -111,6 +111,15 @@ private Q_SLOTS:
         live(quint32(seed), 1, given.size(), given);
     }
 
+    /// On MariaDB, the rollback of that move switches GTID off, and the next attempt needs it.
+    void aLostReplicaFollowsAlthoughBatonIsKilledWhileItMovesIt()
+    {
+        const QStringList acts =
+            u"switch b; kill b; boot-read-only b & backend 299; last b & backend 13; kill c; boot d; take-address d; "
+            "boot-older b; member a; boot c & baton 159"_s.split(u"; "_s);
+        live(19, 2, acts.size(), acts);
+    }
+
     /// Each of these fails if Baton does not do what its name says.
     void theClusterRepairsItself_data()
     {
