@@ -304,7 +304,7 @@ lane_drains() { counted drain_large_fleet; }
 
 lane_simulation() {
   counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -u -m year.inmemory --seed 1 --acts 9600 \
-    --tests "$(bin_of dev)/tst_unit_service"
+    --tests "$(bin_of dev)/tst_unit_simulation"
 }
 
 check_large_bounds() {

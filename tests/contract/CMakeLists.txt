@@ -17,7 +17,7 @@ baton_add_test(contract
 target_compile_definitions(tst_contract PRIVATE BATON_TEST_EVERY_BACKEND
   BATON_TEST_DATA="tests/data")
 
-# Servers in memory beside pairs of real ones, which BATON_TEST_PAIRS names (tests/sandbox/backends.py).
+# Servers in memory beside pairs of real ones, which BATON_TEST_PAIRS names (tests/sandbox/backends.py). The last class ruins them.
 baton_add_test(contract/memoryfleet
-  SOURCES serverpair.cpp tst_memoryfleet.cpp
+  SOURCES serverpair.cpp tst_memorysessions.cpp tst_memoryfleet.cpp
   LINK baton_memoryfleet)

@@ -30,6 +30,11 @@ QString wordOf(ThreadState state)
 
 } // namespace
 
+Flavor flavorOfPair(const QString &pair)
+{
+    return pair.section(u'/', -2).contains(u"mysql") ? Flavor::MySQL : Flavor::MariaDB;
+}
+
 QString ServerPair::nameOf(const InstanceKey &key) const
 {
     return key == keyOf(kA) ? kA : key == keyOf(kB) ? kB : key.toString();
@@ -127,6 +132,13 @@ MemoryPair::MemoryPair(Flavor flavor) : m_fleet(flavor)
     m_fleet.write(kA, 5); // a real one has accounts
 }
 
+void MemoryPair::beginWrite(const QString &name)
+{
+    m_gotOk = false;
+    m_fleet.onCommit([this](const MemoryServer &, const QString &) { m_gotOk = true; });
+    m_fleet.write(name);
+}
+
 void MemoryPair::purge(const QString &name)
 {
     m_fleet.with(name, [](MemoryServer &server) {
@@ -165,12 +177,18 @@ std::unique_ptr<Session> RealPair::connect(const QString &name, int patience)
 
 int RealPair::write(const QString &name, int transactions)
 {
+    static int written = 0; // the servers outlive this object
     Link writer(keyOf(name), accountOf(u"writer"_s, kPatience));
     int acknowledged = 0;
     for (int i = 0; i < transactions; ++i)
         acknowledged +=
-            int(writer.execute(u"INSERT INTO test_baton.acknowledged VALUES (%1, 0)"_s.arg(++m_written)).ok());
+            int(writer.execute(u"INSERT INTO test_baton.acknowledged VALUES (%1, 0)"_s.arg(++written)).ok());
     return acknowledged;
+}
+
+void RealPair::beginWrite(const QString &name)
+{
+    m_write = std::async(std::launch::async, [this, name] { return write(name, 1); });
 }
 
 void RealPair::purge(const QString &name)

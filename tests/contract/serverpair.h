@@ -8,11 +8,15 @@
 #include "tests/support/memoryfleet.h"
 
 #include <QJsonObject>
+#include <future>
 
 namespace baton::test {
 
 inline const QString kA = QStringLiteral("a");
 inline const QString kB = QStringLiteral("b");
+
+/// `pair`: a flavour, or the state file in the folder of a sandbox that is named after it.
+Flavor flavorOfPair(const QString &pair);
 
 /// A master `a` and its replica `b`, with semi-sync: in memory or real.
 class ServerPair
@@ -22,6 +26,9 @@ public:
     virtual InstanceKey keyOf(const QString &name) const = 0;
     /// Transactions of an application; how many were acknowledged.
     virtual int write(const QString &name, int transactions) = 0;
+    /// One that may have to wait, and then whether it got OK.
+    virtual void beginWrite(const QString &name) = 0;
+    virtual bool endWrite() = 0;
     virtual void kill(const QString &name) = 0;
     virtual void start(const QString &name) = 0;
     /// Deletes the binary logs in which its transactions are.
@@ -57,6 +64,8 @@ public:
     explicit MemoryPair(Flavor flavor);
     InstanceKey keyOf(const QString &name) const override { return {name, 3306}; }
     int write(const QString &name, int transactions) override { return m_fleet.write(name, transactions); }
+    void beginWrite(const QString &name) override;
+    bool endWrite() override { return m_gotOk; }
     void kill(const QString &name) override { m_fleet.kill(name); }
     void start(const QString &name) override { m_fleet.start(name); }
     void purge(const QString &name) override;
@@ -64,6 +73,7 @@ public:
 
 private:
     MemoryFleet m_fleet;
+    bool m_gotOk = false;
 };
 
 /// A sandbox of two servers (tests/sandbox); `file` is its state file.
@@ -73,6 +83,8 @@ public:
     explicit RealPair(const QString &file);
     InstanceKey keyOf(const QString &name) const override;
     int write(const QString &name, int transactions) override;
+    void beginWrite(const QString &name) override;
+    bool endWrite() override { return m_write.get() == 1; }
     void kill(const QString &name) override { fault(name, QStringLiteral("kill9")); }
     void start(const QString &name) override { fault(name, QStringLiteral("start")); }
     void purge(const QString &name) override;
@@ -83,7 +95,7 @@ private:
     void fault(const QString &name, const QString &what);
 
     QJsonObject m_sandbox;
-    int m_written = 0;
+    std::future<int> m_write;
 };
 
 } // namespace baton::test

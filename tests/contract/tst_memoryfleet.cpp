@@ -12,19 +12,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// `pair`: a flavour, or the state file in the folder of a sandbox that is named after it.
-Flavor flavorOf(const QString &pair)
-{
-    return pair.section(u'/', -2).contains(u"mysql") ? Flavor::MySQL : Flavor::MariaDB;
-}
-
 /// The same done to servers in memory and to real ones, which have to answer alike. Without real ones (BATON_TEST_PAIRS) those in memory
 /// have to know every statement.
 class Comparison
 {
 public:
     explicit Comparison(const QString &pair)
-        : m_memory(flavorOf(pair))
+        : m_memory(flavorOfPair(pair))
         , m_real(QFileInfo::exists(pair) ? std::make_unique<RealPair>(pair) : nullptr)
     {
         (void)m_memory.state(); // tells the version
@@ -158,7 +152,7 @@ private Q_SLOTS:
         if (pairs.isEmpty())
             pairs = {u"mariadb"_s, u"mysql97"_s};
         for (const QString &pair : std::as_const(pairs))
-            QTest::newRow(flavorOf(pair) == Flavor::MySQL ? "MySQL" : "MariaDB") << pair;
+            QTest::newRow(flavorOfPair(pair) == Flavor::MySQL ? "MySQL" : "MariaDB") << pair;
     }
     void serversInMemoryAnswerAsRealOnes()
     {

@@ -25,7 +25,6 @@ constexpr int kUnknownVariable = 1193;
 constexpr int kNoSource = 1200;
 constexpr int kDamagedRelayLog = 1201;
 constexpr int kLockWaitTimeout = 1205;
-constexpr qint64 kLockHolder = 7777; ///< the session that has locked all tables
 const QString kCoordinator = u"6"_s; ///< the session of a parallel applier
 constexpr int kNoEvent = 1539;
 constexpr int kHasLogged = 1956;
@@ -45,31 +44,6 @@ QRegularExpressionMatch matched(const QString &pattern, const QString &text)
                                    QRegularExpression::CaseInsensitiveOption
                                        | QRegularExpression::DotMatchesEverythingOption))
         ->match(text);
-}
-
-/// Splits at each `separator` outside of quotes and brackets.
-QStringList split(const QString &text, QChar separator)
-{
-    QStringList parts{QString()};
-    bool quoted = false;
-    int depth = 0;
-    for (const QChar one : text) {
-        quoted = quoted != (one == u'\'');
-        depth += quoted ? 0 : int(one == u'(') - int(one == u')');
-        if (one == separator && !quoted && depth == 0)
-            parts << QString();
-        else
-            parts.last() += one;
-    }
-    for (QString &part : parts)
-        part = part.trimmed();
-    parts.removeAll(QString());
-    return parts;
-}
-
-QString unquoted(const QString &text)
-{
-    return text.startsWith(u'\'') ? text.mid(1).chopped(1).replace(u"''"_s, u"'"_s) : text;
 }
 
 QString wordOf(Thread thread)
@@ -133,7 +107,7 @@ ResultSet table(const Cells &values)
 ResultSet nothingOf(const QString &items)
 {
     QStringList columns;
-    for (const QString &item : split(items, u','))
+    for (const QString &item : splitSql(items, u','))
         columns << matched(u"(\\w+)$"_s, item).captured(1);
     return ResultSet(columns, {});
 }
@@ -151,7 +125,10 @@ QString inWordsOf(const MemoryServer &server, QString text)
 Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
 {
     const MemoryServer::Link &link = server.link;
-    const QStringList theirs = source ? source->log : QStringList();
+    const auto placeOf = [&](const GtidSet &has, bool isInNext) {
+        return placeAfter((source != nullptr ? passedIn(*source, has, server) : 0) + int(isInNext));
+    };
+    const QString file = link.hasPositions ? u"binlog.000001"_s : u""_s;
     const GtidSet received = server.executed.united(link.retrieved);
     const bool isApplied = link.relayLog.isEmpty();
     const bool applies = link.applier != Thread::Stopped;
@@ -168,10 +145,10 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
                 {u"Source_Port"_s, QString::number(link.source.port)},
                 {u"Source_User"_s, u"repl"_s},
                 {u"Connect_Retry"_s, QString::number(std::max<qint64>(1, server.connectRetry / 1s))},
-                {u"Source_Log_File"_s, u"binlog.000001"_s},
-                {u"Read_Source_Log_Pos"_s, placeAfter(passedIn(theirs, received, server) + int(link.lacksRest))},
-                {u"Relay_Source_Log_File"_s, u"binlog.000001"_s},
-                {u"Exec_Source_Log_Pos"_s, placeAfter(passedIn(theirs, server.executed, server))},
+                {u"Source_Log_File"_s, file},
+                {u"Read_Source_Log_Pos"_s, link.hasPositions ? placeOf(received, link.lacksRest) : u"4"_s},
+                {u"Relay_Source_Log_File"_s, file},
+                {u"Exec_Source_Log_Pos"_s, link.hasPositions ? placeOf(server.executed, false) : u"0"_s},
                 {u"Relay_Log_File"_s, u"relay.000001"_s},
                 {u"Relay_Log_Pos"_s, placeAfter(link.retrieved.intersected(server.executed).count())},
                 {u"Replica_IO_Running"_s, isPreparing ? u"Preparing"_s : wordOf(link.receiver)},
@@ -230,7 +207,6 @@ Cells factsOf(const MemoryServer &server)
             {u"binlog_format"_s, u"ROW"_s},
             {u"binlog_row_image"_s, u"FULL"_s},
             {u"local_now"_s, u"260301 12:00:00"_s},
-            {u"id"_s, u"1"_s},
             {u"user"_s, u"baton"_s}};
 }
 
@@ -239,17 +215,15 @@ std::optional<QString> waited(const MemoryServer &server, const Neighbours &othe
 {
     if (server.link.applier == Thread::Stopped || !others.source)
         return std::nullopt;
-    const qint64 reached = placeAfter(passedIn(others.source->log, server.executed, server)).toLongLong();
+    const qint64 reached = placeAfter(passedIn(*others.source, server.executed, server)).toLongLong();
     return reached >= position.toLongLong() ? u"0"_s : u"-1"_s;
 }
 
 /// The last transaction before that place in its binary log.
 QString positionAt(const MemoryServer &server, qint64 place)
 {
-    const auto before = std::find_if(server.log.crbegin(), server.log.crend(), [&](const QString &gtid) {
-        return placeAfter(server.log.indexOf(gtid) + 1).toLongLong() <= place;
-    });
-    return before == server.log.crend() ? QString() : toMariaDb(*before);
+    const qsizetype count = std::min<qsizetype>((place - 4) / kTransactionSize, server.log.size());
+    return toMariaDb(server.log.value(count - 1));
 }
 
 /// The items of a SELECT and their names. Baton asks the same again and again.
@@ -259,15 +233,9 @@ const QList<std::pair<QString, QString>> &itemsOf(const QString &text)
     static std::unordered_map<QString, QList<std::pair<QString, QString>>> known;
     const std::lock_guard lock(mutex);
     const auto [found, isNew] = known.try_emplace(text);
-    for (const QString &item : isNew ? split(text, u',') : QStringList())
+    for (const QString &item : isNew ? splitSql(text, u',') : QStringList())
         found->second << std::pair(item, matched(u" AS (\\w+)$"_s, item).captured(1));
     return found->second;
-}
-
-qint64 unixTimeAt(Mono now)
-{
-    constexpr qint64 kEpoch = 1'800'000'000;
-    return kEpoch + (now == kNever ? 0 : now.time_since_epoch() / 1s);
 }
 
 /// As SELECT tells it, unlike SHOW.
@@ -374,9 +342,8 @@ Answer setGlobal(MemoryServer &server, const QString &name, const QString &value
     const bool closes = name.endsWith(u"read_only"_s) && (set == u"ON" || set == u"1");
     if (server.locksTables && closes)
         return refused(kLockWaitTimeout, u"Lock wait timeout exceeded; try restarting transaction"_s);
-    server.isClosing = server.diskIsFull && closes;
-    if (server.isClosing)
-        return Answer{{}, Error{ErrorCode::Timeout, u"no response in time"_s, 2013}};
+    if (closes && (server.diskIsFull || (!server.waiting.isEmpty() && !server.isOn(name))))
+        return waitsFor(kWaitsForCommits.toString());
     variable->second = set;
     if (name == u"super_read_only" && server.isOn(name))
         server.variables[u"read_only"_s] = u"ON"_s;
@@ -385,18 +352,23 @@ Answer setGlobal(MemoryServer &server, const QString &name, const QString &value
     return done();
 }
 
-Answer changeLink(MemoryServer &server, const QString &options)
+Answer changeLink(MemoryServer &server, const QString &options, Mono now)
 {
     MemoryServer::Link &link = server.link;
     const QString side = QString::fromLatin1(memoryWords(server).side);
     QMap<QString, QString> values;
-    for (const QString &option : split(options, u','))
+    for (const QString &option : splitSql(options, u','))
         values.insert(option.section(u'=', 0, 0).trimmed().toUpper(), unquoted(option.section(u'=', 1).trimmed()));
     if (const int number = memoryWords(server).refusesChange(link, values.keys()); number != 0)
         return refused(number, u"This operation cannot be performed with a running replica thread"_s);
     if (link.isDamaged && server.isMariaDb())
         return refused(kDamagedRelayLog, u"Could not initialize master info structure"_s);
-    if (link.stands() && !values.contains(u"RELAY_LOG_FILE"_s))
+    if (std::exchange(server.linkChangedAt, now) + kUnsyncedFor <= now)
+        server.syncedLink = link;
+    const bool dropsRelayLog = link.stands() && !values.contains(u"RELAY_LOG_FILE"_s);
+    if (dropsRelayLog && values.contains(side + u"_HOST"_s))
+        link.hasPositions = values.contains(side + u"_LOG_FILE"_s);
+    if (dropsRelayLog)
         server.dropRelayLog();
     const InstanceKey before = link.source;
     link.source.host = values.value(side + u"_HOST"_s, before.host);
@@ -427,28 +399,32 @@ Answer startOrStop(MemoryServer &server, const Neighbours &others, bool starts, 
         server.startReplication(receiver, applier);
         return done();
     }
-    // The applier stops when its transaction is done; until then there is no answer.
+    // The applier stops when its transaction is done; until then the statement waits.
     const bool commits = server.awaitedReplicas() > others.acknowledging && server.log.endsWith(server.link.next());
-    const bool waits = applier && (commits || server.waitsForLock() || server.holdsBeginning());
+    const bool waits = applier && server.link.applier == Thread::Running
+        && (commits || server.waitsForLock() || server.holdsBeginning() || server.isInLongStatement);
     server.link.applierStops = waits;
     server.link.receiverStops = receiver && waits && !server.isMariaDb();
     server.stopReplication(receiver && !server.link.receiverStops, applier && !waits);
-    return waits ? Answer{{}, Error{ErrorCode::Timeout, u"no response in time"_s, 2013}} : done();
+    return done();
 }
 
 ResultSet globalStatus(const MemoryServer &server, const Neighbours &others)
 {
     const QString side = server.isMariaDb() ? u"master"_s : u"source"_s;
-    Cells values{{u"Uptime"_s, QString::number((others.now - server.started) / 1s)}, {u"Threads_connected"_s, u"1"_s}};
+    Cells values{{u"Uptime"_s, QString::number((others.now - server.started) / 1s)},
+                 {u"Threads_connected"_s, QString::number(sessionCountOf(server, others))}};
     if (server.variables.contains(u"rpl_semi_sync_%1_enabled"_s.arg(side)))
         values << Cells{
-            {u"Rpl_semi_sync_%1_status"_s.arg(side), server.awaitsReplicas() ? u"ON"_s : u"OFF"_s},
+            {u"Rpl_semi_sync_%1_status"_s.arg(side), server.awaitedReplicas() > 0 ? u"ON"_s : u"OFF"_s},
             {u"Rpl_semi_sync_%1_clients"_s.arg(side), QString::number(others.acknowledging + others.unheard)},
-            {u"Rpl_semi_sync_%1_wait_sessions"_s.arg(side), QString::number(server.waitingCommits)},
+            {u"Rpl_semi_sync_%1_wait_sessions"_s.arg(side), QString::number(server.waiting.size())},
+            {u"Rpl_semi_sync_%1_yes_tx"_s.arg(side), QString::number(server.acknowledgedCommits)},
+            {u"Rpl_semi_sync_%1_no_tx"_s.arg(side), QString::number(server.unacknowledgedCommits)},
             {inWordsOf(server, u"Rpl_semi_sync_replica_status"_s), server.link.acknowledges ? u"ON"_s : u"OFF"_s}};
     if (server.isMariaDb())
         values << Cells{{u"Binlog_snapshot_file"_s, u"binlog.000001"_s},
-                        {u"Binlog_snapshot_position"_s, placeAfter(server.log.size())}};
+                        {u"Binlog_snapshot_position"_s, placeAfter(server.log.size() - server.waiting.size())}};
     if (server.isGaleraNode)
         values << Cells{{u"wsrep_cluster_state_uuid"_s, server.uuid},
                         {u"wsrep_cluster_status"_s, u"Primary"_s},
@@ -488,8 +464,6 @@ Answer show(const MemoryServer &server, const Neighbours &others, const QString 
         return done(row({{u"Grants for baton@%"_s, u"GRANT ALL PRIVILEGES ON *.* TO `baton`@`%`"_s}}));
     if (statement == u"SHOW BINARY LOGS")
         return done(row({{u"Log_name"_s, u"binlog.000001"_s}}));
-    if (statement == u"SHOW FULL PROCESSLIST")
-        return done(processListOf(server, others));
     if (statement.startsWith(u"SHOW GLOBAL STATUS"))
         return done(globalStatus(server, others));
     if (statement == u"SHOW STATUS LIKE 'Slave_heartbeat_period'" && server.isMariaDb())
@@ -507,6 +481,41 @@ Answer show(const MemoryServer &server, const Neighbours &others, const QString 
 
 } // namespace
 
+QStringList splitSql(const QString &text, QChar separator)
+{
+    QStringList parts{QString()};
+    bool quoted = false;
+    int depth = 0;
+    for (const QChar one : text) {
+        quoted = quoted != (one == u'\'');
+        depth += quoted ? 0 : int(one == u'(') - int(one == u')');
+        if (one == separator && !quoted && depth == 0)
+            parts << QString();
+        else
+            parts.last() += one;
+    }
+    for (QString &part : parts)
+        part = part.trimmed();
+    parts.removeAll(QString());
+    return parts;
+}
+
+QString unquoted(const QString &text)
+{
+    return text.startsWith(u'\'') ? text.mid(1).chopped(1).replace(u"''"_s, u"'"_s) : text;
+}
+
+qint64 unixTimeAt(Mono now)
+{
+    constexpr qint64 kEpoch = 1'800'000'000;
+    return kEpoch + (now == kNever ? 0 : now.time_since_epoch() / 1s);
+}
+
+Answer waitsFor(const QString &state)
+{
+    return {{}, errorOf(kWaits, state)};
+}
+
 Error errorOf(int number, const QString &text)
 {
     return {errorCodeOf(number), text, number};
@@ -515,7 +524,7 @@ Error errorOf(int number, const QString &text)
 QStringList statementsIn(const QString &text)
 {
     const qsizetype compound = text.indexOf(u"BEGIN NOT ATOMIC");
-    return compound < 0 ? split(text, u';') : split(text.left(compound), u';') << text.mid(compound);
+    return compound < 0 ? splitSql(text, u';') : splitSql(text.left(compound), u';') << text.mid(compound);
 }
 
 Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &statement)
@@ -524,12 +533,6 @@ Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &s
     const auto with = [](const char *pattern, const char *word) {
         return QString::fromLatin1(pattern).arg(QLatin1StringView(word));
     };
-    if (statement.contains(u"_LOCK('baton-promotion'"))
-        return done();
-    if (statement.startsWith(u"SELECT GET_LOCK('baton-change'"))
-        return done(row({{u"is_taken"_s, u"1"_s}, {u"holder"_s, u"1"_s}}));
-    if (statement.startsWith(u"SELECT IS_USED_LOCK("))
-        return done(row({{u"holder"_s, server.isLocked ? QString::number(kLockHolder) : QString()}}));
     if (const auto m = matched(u"^SELECT (.*?) FROM (\\S+)"_s, statement); m.hasMatch())
         return selectFrom(server, m.captured(1), m.captured(2));
     if (const auto m = matched(u"^SELECT (.*)$"_s, statement); m.hasMatch())
@@ -545,7 +548,7 @@ Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &s
         return done();
     }
     if (const auto m = matched(with("^%1 (.*)$", words.change), statement); m.hasMatch())
-        return changeLink(server, m.captured(1));
+        return changeLink(server, m.captured(1), others.now);
     if (statement.startsWith(with("RESET %1", words.replica))) {
         if (!server.link.stands())
             return refused(words.mustStand, u"This operation cannot be performed with running replication threads"_s);
@@ -580,12 +583,11 @@ Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &s
         if (server.privileged.contains(id))
             return refused(kNotOwner, u"You are not owner of thread %1"_s.arg(id));
         server.clients.erase(id);
-        server.isLocked = server.isLocked && id != kLockHolder;
         if (m.captured(1) == kCoordinator && std::exchange(server.link.lacksRest, false))
-            server.stopReplication(false, true);
+            server.stopReplication(server.link.receiverStops, true);
         return done();
     }
-    if (matched(u"^(SET SESSION|SET NAMES|DO|KILL|FLUSH) |^(BEGIN|COMMIT)$"_s, statement).hasMatch()
+    if (matched(u"^(KILL|FLUSH) |^(BEGIN|COMMIT)$"_s, statement).hasMatch()
         || (server.isMariaDb() && matched(u"^(BACKUP STAGE|UNLOCK TABLES)"_s, statement).hasMatch()))
         return done();
     return refused(kSyntaxError, u"The fleet in memory does not know: "_s + statement);

@@ -2,13 +2,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/mysql/session.h"
-#include "tests/support/memoryserver.h"
+#include "tests/support/memoryconnection.h"
 
 namespace baton::test {
 
 /// The error of a receiver whose account is not remembered, and which has neither TLS nor the master's key.
 inline constexpr int kLacksKey = 2061;
+/// For this long, what a server has written without syncing it may be only in the page cache.
+inline constexpr Duration kUnsyncedFor = 30s;
+/// In place of an error number: the statement waits, and the message is its state.
+inline constexpr int kWaits = -1;
+inline constexpr QStringView kWaitsForUserLock = u"User lock", kWaitsForCommits = u"Waiting for commit lock";
 
 /// What a server in memory knows of the world when it answers.
 struct Neighbours {
@@ -42,18 +46,28 @@ struct MemoryWords {
 };
 const MemoryWords &memoryWords(const MemoryServer &server);
 
-/// SHOW FULL PROCESSLIST: the session that has locked tables, idle clients, one that closes the server, dump threads, and the applier while it is busy.
+/// SHOW FULL PROCESSLIST: its connections, waiting commits and dump threads, the sessions that a test has made up, and the applier while
+/// it is busy.
 ResultSet processListOf(const MemoryServer &server, const Neighbours &others);
-/// The session of a replica's dump thread is this plus its server_id.
-inline constexpr qint64 kDumpThreads = 50'000;
+/// Those that count against max_connections.
+qsizetype sessionCountOf(const MemoryServer &server, const Neighbours &others);
 
 /// information_schema.EVENTS, as Baton asks for it.
 ResultSet eventsOf(const MemoryServer &server);
 
 Error errorOf(int number, const QString &text);
+/// What the servers' clocks show then.
+qint64 unixTimeAt(Mono now);
+Answer waitsFor(const QString &state);
+/// Splits at each `separator` outside of quotes and brackets.
+QStringList splitSql(const QString &text, QChar separator);
+QString unquoted(const QString &text);
 /// The statements of a text; a compound one stays whole.
 QStringList statementsIn(const QString &text);
 /// Carries out one statement. A syntax error names one that the model does not know.
 Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &statement);
+/// The same for one that concerns only its session. If it waits for a lock, `due` is lowered to the time at which it gives up.
+Answer answerInSession(MemoryServer &server, const Neighbours &others, MemoryConnection &session,
+                       const QString &statement, SteadyTime &due);
 
 } // namespace baton::test

@@ -4,11 +4,7 @@
 
 #include "tests/support/virtualtime.h"
 
-#include <QHash>
-#include <QRegularExpression>
 #include <algorithm>
-#include <iterator>
-#include <thread>
 
 namespace baton::test {
 
@@ -21,7 +17,8 @@ using Thread = MemoryServer::Thread;
 constexpr int kUnreachable = 2003; // as a replica reports it
 constexpr int kRefused = 2002;     // as a client does
 constexpr int kUnknownHost = 2005;
-constexpr int kDenied = 1227;
+constexpr int kNoConnectionLeft = 1040;
+constexpr qsizetype kConnectionsOfApplications = 3;
 
 /// What a source sends to a replica that asks by GTID; nothing when it lacks some of it. MySQL sends all that the replica has not, MariaDB
 /// all that comes after the last one that the replica has.
@@ -32,30 +29,18 @@ std::optional<QStringList> wantedOf(const MemoryServer &source, const MemoryServ
         const GtidSet has = replica.executed.united(link.retrieved);
         if (!source.purged.subtracted(has).isEmpty())
             return std::nullopt;
-        if (source.log.isEmpty() || (has.contains(source.executed) && has.contains(setOf(source.log.last()))))
-            return QStringList();
-        QStringList wanted = source.log;
-        wanted.removeIf([&has](const QString &gtid) { return has.contains(setOf(gtid)); });
+        const qsizetype missing = countMissing(source, has);
+        QStringList wanted;
+        for (auto one = source.log.crbegin(); one != source.log.crend() && wanted.size() < missing; ++one) {
+            if (!has.contains(setOf(*one)))
+                wanted.prepend(*one);
+        }
         return wanted;
     }
     if (link.newest == newestOf(source.purged))
         return source.log;
-    const qsizetype at = source.log.indexOf(link.newest);
+    const qsizetype at = source.log.lastIndexOf(link.newest);
     return at < 0 ? std::nullopt : std::optional(source.log.mid(at + 1));
-}
-
-bool isQuestion(const QString &statement)
-{
-    return statement.startsWith(u"SELECT "_s) || statement.startsWith(u"SHOW "_s);
-}
-
-/// Baton asks the same texts again and again.
-const QStringList &knownStatements(const QString &text)
-{
-    thread_local QHash<QString, QStringList> known;
-    const auto found = known.constFind(text);
-    return found == known.cend() ? *known.insert(text, statementsIn(QString(text).remove(u" FOR CHANNEL ''"_s)))
-                                 : *found;
 }
 
 } // namespace
@@ -96,18 +81,51 @@ int MemoryFleet::write(const QString &host, int transactions, bool byAdmin)
 {
     const std::lock_guard lock(m_mutex);
     MemoryServer &server = m_servers.at({host, 3306});
-    const bool isClosed = server.isOn(byAdmin ? u"super_read_only"_s : u"read_only"_s) || server.isLocked;
-    const bool commits = server.runs && !server.hangs && !server.diskIsFull && !isClosed;
-    int acknowledged = 0;
-    for (int i = 0; i < transactions && commits; ++i) {
-        server.commit();
-        flow();
-        const Neighbours others = neighboursOf(server);
-        const bool isAcknowledged = others.acknowledging >= server.awaitedReplicas();
-        acknowledged += int(isAcknowledged);
-        server.waitingCommits = isAcknowledged ? 0 : server.waitingCommits + int(others.unheard > 0);
+    flowWhenDue();
+    if (!server.acceptsWrites(byAdmin))
+        return 0;
+    const qint64 group = server.lastSession + 1;
+    for (int i = 0; i < transactions; ++i)
+        server.beginCommit(++server.lastSession, group, true);
+    flow();
+    return transactions - int(std::ranges::count(std::as_const(server.waiting), group, &MemoryServer::Commit::group));
+}
+
+void MemoryFleet::writeEverywhere()
+{
+    const std::lock_guard lock(m_mutex);
+    flowWhenDue();
+    letClientsWrite();
+    serveAll();
+}
+
+void MemoryFleet::letClientsWrite()
+{
+    const auto keepsConnection = [](const MemoryServer::Commit &one) { return one.isOfApplication && !one.isKilled; };
+    bool hasWritten = false;
+    for (auto &[key, server] : m_servers) {
+        if (!server.hasApplications || !server.acceptsWrites(false) || server.isOn(u"offline_mode"_s)
+            || std::ranges::count_if(std::as_const(server.waiting), keepsConnection) >= kConnectionsOfApplications
+            || sessionsOn(server) >= server.maxConnections())
+            continue;
+        ++server.lastSession;
+        server.beginCommit(server.lastSession, server.lastSession, true);
+        hasWritten = true;
     }
-    return acknowledged;
+    if (hasWritten)
+        replicate();
+}
+
+void MemoryFleet::onCommit(std::function<void(const MemoryServer &, const QString &)> told)
+{
+    const std::lock_guard lock(m_mutex);
+    m_told = std::move(told);
+}
+
+void MemoryFleet::tell(const MemoryServer &server, const QStringList &committed)
+{
+    for (const QString &gtid : m_told ? committed : QStringList())
+        m_told(server, gtid);
 }
 
 void MemoryFleet::kill(const QString &host)
@@ -134,11 +152,46 @@ void MemoryFleet::start(const QString &host)
         ++server.restarts;
         server.hangs = false;
         server.variables = server.configured;
-        server.isLocked = false;
+        server.hasPower = true;
+        server.isLocked = server.hasTimedOut = false;
+        server.waiting.clear();
+        server.acknowledgedCommits = server.unacknowledgedCommits = 0;
+        server.lastSession = MemoryServer::kFirstSession;
         server.stopReplication(true, true);
         if (server.link.exists())
             server.startReplication(true, true);
     });
+}
+
+void MemoryFleet::cutPower(const QString &host, Damage damage)
+{
+    with(host, [damage, present = now()](MemoryServer &server) {
+        if (!server.runs)
+            return;
+        server.hasPower = false;
+        server.hangs = true;
+        // MySQL keeps its source in an InnoDB table.
+        if (damage == Damage::FormerSource && server.isMariaDb() && server.link.exists()
+            && present < server.linkChangedAt + kUnsyncedFor)
+            server.link = server.syncedLink;
+        server.dropRelayLog();
+        server.link.isDamaged = server.link.isDamaged || (damage == Damage::RelayLogInfo && server.link.exists());
+    });
+}
+
+void MemoryFleet::abandonConnections(const KilledFlag &process)
+{
+    const std::lock_guard lock(m_mutex);
+    for (const auto &[key, server] : m_servers) {
+        for (const auto &connection : server.connections)
+            connection->isAbandoned = connection->isAbandoned || connection->origin.killed == process;
+    }
+}
+
+void MemoryFleet::deliverLate(std::optional<Duration> delay)
+{
+    const std::lock_guard lock(m_mutex);
+    m_lateBy = delay;
 }
 
 void MemoryFleet::endSilence()
@@ -274,17 +327,22 @@ Neighbours MemoryFleet::neighboursOf(const MemoryServer &server)
 
 void MemoryFleet::flow()
 {
+    replicate();
+    serveAll();
+}
+
+void MemoryFleet::replicate()
+{
+    ++m_replications;
     m_answers.clear();
-    m_due = Mono::max();
+    m_due = m_cutOffUntil != kNever && now() < m_cutOffUntil ? m_cutOffUntil : Mono::max();
     for (bool moved = true; moved;) {
         moved = false;
         for (auto &[key, server] : m_servers)
             moved = (server.runs && !server.hangs && (int(receive(server)) | int(apply(server))) != 0) || moved;
     }
-    for (auto &[key, server] : m_servers) {
-        server.waitingCommits = server.runs && server.awaitsReplicas() ? server.waitingCommits : 0;
-        server.isChangeLockStuck = server.isChangeLockStuck && server.waitingCommits > 0;
-    }
+    for (auto &[key, server] : m_servers)
+        tell(server, server.completeCommits());
     const auto isWritable = [](const auto &one) { return one.second.runs && !one.second.isOn(u"read_only"_s); };
     m_mostWriters =
         std::max(m_mostWriters.load(), int(std::count_if(m_servers.cbegin(), m_servers.cend(), isWritable)));
@@ -294,10 +352,10 @@ void MemoryFleet::flow()
     }
 }
 
-/// Replicas that lag go on as time passes.
+/// Replicas that lag and sessions that wait go on as time passes.
 void MemoryFleet::flowWhenDue()
 {
-    if (now() >= m_due)
+    if (now() >= m_due || steadyNow() >= m_sessionsDue)
         flow();
 }
 
@@ -324,14 +382,17 @@ bool MemoryFleet::isConnected(MemoryServer &replica, const MemoryServer *source)
         return false;
     }
     link.connectsAt = kNever;
-    return true;
+    if (link.receiver == Thread::Running || sessionsOn(*source) < source->maxConnections())
+        return true;
+    link.receiverError = kNoConnectionLeft;
+    return false;
 }
 
 /// Returns whether a transaction was received.
 bool MemoryFleet::receive(MemoryServer &replica)
 {
     MemoryServer::Link &link = replica.link;
-    const MemoryServer *source = find(link.source);
+    MemoryServer *source = find(link.source);
     if (link.receiver == Thread::Stopped || !isConnected(replica, source))
         return false;
     if (!source->isMariaDb() && !source->knowsReplicas && !link.fetchesKey && link.receiver != Thread::Running) {
@@ -346,7 +407,11 @@ bool MemoryFleet::receive(MemoryServer &replica)
         return false;
     }
     link.sourceUuid = source->uuid;
-    link.receiver = Thread::Running;
+    if (std::exchange(link.receiver, Thread::Running) != Thread::Running) {
+        link.dumpThread = ++source->lastSession;
+        link.connectedAt = steadyNow();
+    }
+    link.hasPositions = true;
     link.receiverError = 0;
     link.lacksRest = false;
     // It discards events with its own server_id, so it never gets back what it has lost.
@@ -361,12 +426,16 @@ bool MemoryFleet::receive(MemoryServer &replica)
     link.retrieved = link.retrieved.united(setOf(*wanted));
     if (link.usesGtid)
         link.newest = wanted->last();
+    if (link.acknowledges && !replica.losesAcknowledgements)
+        source->noteAcknowledgement(replica, *wanted);
     return true;
 }
 
 bool MemoryFleet::apply(MemoryServer &replica)
 {
     MemoryServer::Link &link = replica.link;
+    if (link.isStopping() && link.relayLog.isEmpty() && !link.lacksRest)
+        replica.stopReplication(link.receiverStops, true);
     if (link.applier != Thread::Running || link.relayLog.isEmpty() || replica.locksTables || link.delay > 0)
         return false;
     if (now() < replica.appliesAt) {
@@ -381,7 +450,7 @@ bool MemoryFleet::apply(MemoryServer &replica)
     }
     const MemoryServer *source = link.until < 0 ? nullptr : find(link.source);
     while (!link.relayLog.isEmpty()) {
-        if (source && countOf(source->log, replica.executed) >= link.until) {
+        if (source && source->log.size() - countMissing(*source, replica.executed) >= link.until) {
             link.applier = Thread::Stopped;
             break;
         }
@@ -400,126 +469,13 @@ bool MemoryFleet::apply(MemoryServer &replica)
         }
         replica.commitReplicated(next);
         link.relayLog.removeFirst();
+        replica.isInLongStatement = false;
         if (std::exchange(link.applierStops, false)) {
             replica.stopReplication(std::exchange(link.receiverStops, false), true);
             break;
         }
     }
     return true;
-}
-
-Answer MemoryFleet::answer(MemoryServer &server, const QString &statement)
-{
-    if (const qint64 replicaId = statement.startsWith(u"KILL ") ? statement.mid(5).toLongLong() - kDumpThreads : 0;
-        replicaId > 0) {
-        for (auto &[key, replica] : m_servers) {
-            if (replica.serverId == replicaId && replica.link.receiver == Thread::Running)
-                replica.link.receiver = Thread::Connecting;
-        }
-    }
-    // The time and the state of a waiting applier change by themselves.
-    if (!isQuestion(statement) || statement.startsWith(u"SHOW GLOBAL STATUS") || statement.contains(u"unix_now")
-        || server.waitsForLock())
-        return answerTo(server, neighboursOf(server), statement);
-    const auto [found, isNew] = m_answers.try_emplace({server.key, statement});
-    if (isNew)
-        found->second = answerTo(server, neighboursOf(server), statement);
-    return found->second;
-}
-
-/// Of a server with several links. A statement is for the one that it names, or on MariaDB its connection; without a name MySQL's START and
-/// STOP are for all.
-Answer MemoryFleet::answerOfSeveral(MemoryServer &server, const QString &statement, Connection &connection)
-{
-    static const QRegularExpression kConnection(u"^SET SESSION default_master_connection = '(.*)'$"_s);
-    static const QRegularExpression kChannel(u" FOR CHANNEL '(.*)'$"_s);
-    if (const auto match = kConnection.match(statement); match.hasMatch()) {
-        connection.link = match.captured(1);
-        return {{ResultSet()}, {}};
-    }
-    const auto named = kChannel.match(statement);
-    QStringList channels{named.hasMatch() ? named.captured(1) : connection.link};
-    if (!server.isMariaDb() && !named.hasMatch() && (statement.startsWith(u"START ") || statement.startsWith(u"STOP ")))
-        std::transform(server.otherLinks.cbegin(), server.otherLinks.cend(), std::back_inserter(channels),
-                       [](const auto &one) { return one.first; });
-    Answer last;
-    for (const QString &channel : std::as_const(channels)) {
-        const auto other = server.otherLinks.find(isQuestion(statement) ? QString() : channel);
-        if (other != server.otherLinks.end())
-            std::swap(server.link, other->second);
-        last = answerTo(server, neighboursOf(server), QString(statement).remove(kChannel));
-        if (other == server.otherLinks.end())
-            continue;
-        std::swap(server.link, other->second);
-        if (other->second.receiver == Thread::Connecting)
-            other->second.receiver = Thread::Running;
-    }
-    return last;
-}
-
-void MemoryFleet::end(const InstanceKey &key, const Connection &connection)
-{
-    const std::lock_guard lock(m_mutex);
-    if (MemoryServer *server = find(key); server && connection.locksTables)
-        server->isLocked = false;
-}
-
-Answer MemoryFleet::ask(const InstanceKey &key, const QString &statements, Connection &connection)
-{
-    const std::lock_guard lock(m_mutex);
-    flowWhenDue();
-    const MemoryServer *asked = find(key);
-    const bool hasSeveral = asked && !asked->otherLinks.empty();
-    const QStringList list = hasSeveral ? statementsIn(statements) : knownStatements(statements);
-    Answer all;
-    for (const QString &statement : list) {
-        MemoryServer *server = find(key);
-        if (server && server->runs && ++m_statements == m_interruptedAt) {
-            const std::optional<Error> refused = m_interruption(*server);
-            flow();
-            if (refused) {
-                all.error = refused;
-                return all;
-            }
-        }
-        if (!server || !server->runs)
-            return {{}, errorOf(kRefused, u"%1: Can't connect to MySQL server"_s.arg(key.toString()))};
-        if (server->hangs || server->isFar != connection.isFar || (m_cutOffUntil != kNever && now() < m_cutOffUntil))
-            return {{}, Error{ErrorCode::Timeout, u"%1 does not respond"_s.arg(key.toString()), 2013}};
-        if (!m_unanswered.isEmpty() && statement.startsWith(m_unanswered)) {
-            m_unanswered.clear();
-            if (m_happens)
-                (void)answer(*server, statement);
-            flow();
-            return {{}, Error{ErrorCode::Timeout, u"no response in time"_s, 2013}};
-        }
-        const bool isRefused = m_refusals > 0 && statement.startsWith(m_refused);
-        const bool changes = !isQuestion(statement);
-        const bool isInTurn = changes && ++m_changes == m_refusedChange;
-        if (isRefused || isInTurn || (changes && server->isForbidden)) {
-            m_refusals -= int(isRefused);
-            all.error = errorOf(kDenied, u"Access denied; you need other privileges for this operation"_s);
-            return all;
-        }
-        const std::optional<Answer> behind = answerBehindCommits(*server, statement, connection);
-        const Answer one = behind ? *behind
-            : hasSeveral          ? answerOfSeveral(*server, statement, connection)
-                                  : answer(*server, statement);
-        if (one.error) {
-            all.error = one.error;
-            return all;
-        }
-        all.sets << one.sets;
-        if (const qsizetype at = statement.indexOf(u"sql_log_bin = "); at > 0)
-            connection.logs = statement.at(at + 14) == u'1';
-        if (connection.logs && statement.startsWith(u"ALTER "))
-            server->commit();
-        if (statement == u"FLUSH TABLES WITH READ LOCK" || statement == u"UNLOCK TABLES")
-            server->isLocked = connection.locksTables = statement.startsWith(u"FLUSH");
-        if (!isQuestion(statement))
-            flow();
-    }
-    return all;
 }
 
 } // namespace baton::test

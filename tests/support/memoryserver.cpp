@@ -5,7 +5,6 @@
 #include "model/gtid/mariadbgtid.h"
 #include "server/mysql/dialect.h"
 
-#include <QHash>
 #include <algorithm>
 
 namespace baton::test {
@@ -21,7 +20,7 @@ QString uuidOf(quint32 serverId)
 
 qint64 numberOf(const QString &gtid)
 {
-    return gtid.section(u':', 1).toLongLong();
+    return QStringView(gtid).mid(gtid.indexOf(u':') + 1).toLongLong();
 }
 
 QString semiSync(const MemoryServer &server, const char *SemiSyncWords::*name)
@@ -33,27 +32,35 @@ QString semiSync(const MemoryServer &server, const char *SemiSyncWords::*name)
 
 GtidSet setOf(const QStringList &gtids)
 {
-    return GtidSet::parse(gtids.join(u',')).valueOr({});
+    GtidSet set;
+    for (const QString &gtid : gtids) {
+        if (const qint64 number = numberOf(gtid); number > 0)
+            set.add({gtid.first(gtid.indexOf(u':')), {}}, {number, number});
+    }
+    return set;
 }
 
-qsizetype countOf(const QStringList &log, const GtidSet &among)
+GtidSet setOf(const QString &gtid)
 {
-    return std::count_if(log.cbegin(), log.cend(), [&](const QString &one) { return among.contains(setOf(one)); });
+    return setOf(QStringList{gtid});
 }
 
-qsizetype passedIn(const QStringList &log, const GtidSet &has, const MemoryServer &replica)
+qsizetype countMissing(const MemoryServer &source, const GtidSet &among)
 {
+    if (source.log.isEmpty())
+        return 0;
+    // A commit of its applier that waits for acknowledgements is only in the log.
+    const GtidSet logged = source.executed.united(setOf(source.log.last())).subtracted(source.purged);
+    return std::min<qsizetype>(logged.subtracted(among).count(), source.log.size());
+}
+
+qsizetype passedIn(const MemoryServer &source, const GtidSet &has, const MemoryServer &replica)
+{
+    const QStringList &log = source.log;
     if (!replica.isMariaDb() || !replica.link.usesGtid)
-        return countOf(log, has);
+        return log.size() - countMissing(source, has);
     return log.crend()
         - std::find_if(log.crbegin(), log.crend(), [&](const QString &one) { return has.contains(setOf(one)); });
-}
-
-const GtidSet &setOf(const QString &gtid)
-{
-    thread_local QHash<QString, GtidSet> known; // the same are asked for again and again
-    const auto found = known.constFind(gtid);
-    return found == known.cend() ? *known.insert(gtid, GtidSet::parse(gtid).valueOr({})) : *found;
 }
 
 QString newestOf(const GtidSet &set)
@@ -126,7 +133,13 @@ void MemoryServer::acknowledge()
 int MemoryServer::awaitedReplicas() const
 {
     const auto count = variables.find(semiSync(*this, &SemiSyncWords::waitForCount));
-    return !awaitsReplicas() ? 0 : count == variables.end() ? 1 : count->second.toInt();
+    return !awaitsReplicas() || hasTimedOut ? 0 : count == variables.end() ? 1 : count->second.toInt();
+}
+
+int MemoryServer::maxConnections() const
+{
+    const auto limit = variables.find(u"max_connections"_s);
+    return limit == variables.end() ? 151 : limit->second.toInt();
 }
 
 bool MemoryServer::mayAcknowledge() const
@@ -186,6 +199,7 @@ void MemoryServer::startReplication(bool receiver, bool applier, qsizetype until
     if (applier && link.applier == Thread::Stopped) {
         link.applier = Thread::Running;
         link.until = until;
+        link.applierStops = link.receiverStops = false;
     }
 }
 
@@ -196,8 +210,10 @@ void MemoryServer::stopReplication(bool receiver, bool applier)
         link.acknowledges = false;
         link.connectsAt = kNever;
     }
-    if (applier)
+    if (applier) {
         link.applier = Thread::Stopped;
+        isInLongStatement = false;
+    }
 }
 
 bool MemoryServer::stands() const

@@ -14,6 +14,15 @@
 
 namespace baton::test {
 
+struct MemoryConnection;
+
+/// The time of sessions. Unlike a test's Clock, it passes while a thread waits.
+using SteadyTime = std::chrono::steady_clock::time_point;
+inline SteadyTime steadyNow()
+{
+    return std::chrono::steady_clock::now();
+}
+
 /// The state of a MySQL 9.7 or MariaDB 10.11 that lives in memory. Transactions are GTIDs without data, written `uuid:number` for both:
 /// MariaDB's text for one is `0-server_id-number`, and its numbers go on from those of every other server.
 struct MemoryServer {
@@ -44,11 +53,30 @@ struct MemoryServer {
         bool isInHandshake = false; ///< a MariaDB then reports that it has logged in
         Mono connectsAt = kNever;   ///< the end of its pause after a failed attempt, or of its handshake
         bool isDamaged = false;     ///< its relay log cannot be opened until RESET REPLICA
+        bool hasPositions = true;   ///< not from a change of its source until it has connected
+        qint64 dumpThread = 0;      ///< its session on the source
+        SteadyTime connectedAt{};
 
         bool exists() const { return !source.host.isEmpty(); }
         QString next() const { return relayLog.isEmpty() ? QStringLiteral("none") : relayLog.first(); }
         bool stands() const { return receiver == Thread::Stopped && applier == Thread::Stopped; }
+        /// Whether a STOP waits for its applier. Other replication statements queue behind that.
+        bool isStopping() const { return applierStops && applier == Thread::Running; }
     };
+
+    /// A commit that is in the binary log, and waits for acknowledgements.
+    struct Commit {
+        QString gtid;
+        qint64 session = 0;
+        qint64 group = 0; ///< the first session of a group waits for all of it
+        SteadyTime since{};
+        bool isOfApplication = true;
+        bool isSemiSync = true; ///< that was on when it began
+        bool isKilled = false;  ///< its client is told nothing
+        std::set<quint32> acknowledgedBy{};
+    };
+    /// Lower ids are left to the sessions that tests make up.
+    static constexpr qint64 kFirstSession = 1000;
 
     InstanceKey key;
     Flavor flavor = Flavor::MySQL;
@@ -60,21 +88,29 @@ struct MemoryServer {
     Mono started = kNever;
     int restarts = 0;
     bool hangs = false;          ///< accepts questions, and does not answer them
+    bool hasPower = true;        ///< without, it hangs until it is started
+    bool isCutFromBaton = false; ///< only that link is down
+    Mono ranUnseenAt = kNever;   ///< then it ran a request that Baton had given up, before Baton could reach it again
     bool isCutOff = false;       ///< its receiver runs, and gets nothing from its source
     bool isFar = false;          ///< a partition separates it from Baton, and from the servers that are not far too
     bool reachesFarSide = false; ///< it replicates across the partition all the same
     bool losesAcknowledgements = false; ///< it receives, and its acknowledgements do not arrive
-    int waitingCommits = 0;             ///< those whose acknowledgement was lost that way
-    bool isChangeLockStuck = false; ///< the session with the lock baton-change waits behind them, and cannot be killed
+    bool hasApplications = false;       ///< they write whenever it lets them; see MemoryFleet::writeEverywhere()
+    QList<Commit> waiting;              ///< oldest first
+    qint64 acknowledgedCommits = 0, unacknowledgedCommits = 0;
+    bool hasTimedOut = false; ///< commits do not wait until a replica acknowledges again
+    QList<std::shared_ptr<MemoryConnection>> connections;
+    qint64 lastSession = kFirstSession;
     Duration connectRetry{}, handshake{};
     Duration lag{}; ///< what it has received it applies only after that
     Mono appliesAt = kNever;
+    bool isInLongStatement = false; ///< its applier cannot be stopped before that time
     bool knowsReplicas = true; ///< their account has logged in since it started; else a link without TLS needs its key
     bool isForbidden = false;  ///< the account of the connections may change nothing
     bool locksTables = false;  ///< another session holds a lock that its applier waits for
     mutable int listsOfSessions = 0;   ///< how many were asked for while its applier waited
     bool diskIsFull = false;           ///< commits wait for room, and read_only waits for them
-    bool isClosing = false;            ///< a session waits to make it read-only
+    bool isClosing = false;            ///< it lists a session that waits to make it read-only
     bool isGaleraNode = false;         ///< the only node of its cluster
     bool isLocked = false;             ///< a session has locked all tables, so that nothing is written
     std::map<qint64, QString> clients; ///< idle sessions and their users, of which `admin` ignores read_only
@@ -83,10 +119,11 @@ struct MemoryServer {
     GtidSet executed, purged;
     QString applied; ///< the last one that its applier committed (gtid_slave_pos)
     Link link;
+    Link syncedLink; ///< as it was before the changes that a MariaDB has not synced yet
+    Mono linkChangedAt = kNever;
     std::map<QString, Link> otherLinks; ///< by channel: to sources that have nothing to send
     /// What its state and its links say in these columns, whatever the model knows; by the names of its family.
     std::map<QString, QString> says;
-    std::weak_ptr<void> promotionLock;     ///< Baton's user lock, owned by the session that holds it
     std::map<QString, QString> variables;  ///< global ones that can be set, by name in lower case
     std::map<QString, QString> configured; ///< what a restart sets them to
 
@@ -113,8 +150,24 @@ struct MemoryServer {
     /// It acknowledges from the next start of its receiver on, also after a restart.
     void acknowledge();
 
-    /// A transaction of a client.
+    int maxConnections() const;
+
+    /// An administrator's writes pass a MariaDB's read_only, and a MySQL's unless super_read_only is on.
+    bool acceptsWrites(bool ofAdmin) const;
+    /// A transaction that waits for nothing.
     void commit();
+    /// A transaction of a session, which ends in completeCommits().
+    void beginCommit(qint64 session, qint64 group, bool isOfApplication);
+    /// A replica acknowledges what it has just received, and with that all earlier commits.
+    void noteAcknowledgement(const MemoryServer &replica, const QStringList &received);
+    /// Ends the commits that need not wait any longer. Returns the GTIDs of those for which an application gets OK.
+    QStringList completeCommits();
+    /// The same after a KILL. MySQL's commit waits on. So does MariaDB's, unless it leads its group, whose other clients then get OK.
+    QStringList killCommit(qint64 session);
+    /// When the oldest waiting commit gives up.
+    std::optional<SteadyTime> commitTimeout() const;
+    /// `executed` without the commits that wait.
+    GtidSet committed() const;
     /// One from its source.
     void commitReplicated(const QString &gtid);
     /// The last one in its binary log (gtid_binlog_pos).
@@ -136,11 +189,11 @@ struct MemoryServer {
 };
 
 GtidSet setOf(const QStringList &gtids);
-const GtidSet &setOf(const QString &gtid);
-/// How many of the transactions in a binary log are in the set.
-qsizetype countOf(const QStringList &log, const GtidSet &among);
+GtidSet setOf(const QString &gtid);
+/// How many transactions of its binary log are not in the set.
+qsizetype countMissing(const MemoryServer &source, const GtidSet &among);
 /// How far a replica with these transactions has come in that log. A MariaDB has passed what is older than its position.
-qsizetype passedIn(const QStringList &log, const GtidSet &has, const MemoryServer &replica);
+qsizetype passedIn(const MemoryServer &source, const GtidSet &has, const MemoryServer &replica);
 /// The newest of a set, by its number.
 QString newestOf(const GtidSet &set);
 /// `0-1-15`, and back.

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/memoryservice.h"
 
-#include "tests/support/memorynetwork.h"
-#include "tests/support/memoryroute.h"
+#include "tests/support/memorylink.h"
+#include "tests/support/pagecache.h"
 
 #include <future>
 
@@ -24,80 +24,6 @@ namespace {
 
 constexpr Duration kRound = 1s;
 constexpr Duration kElection = 2s;
-
-/// A connection of a process. Once that is killed, nothing gets through. An answer takes a moment, and a server that hangs takes all the
-/// time that it is given.
-class ProcessSession final : public Session
-{
-public:
-    ProcessSession(std::unique_ptr<Session> session, const LinkOptions &options, KilledFlag killed)
-        : m_session(std::move(session))
-        , m_patience(std::chrono::seconds(options.connectTimeoutSeconds))
-        , m_readTimeout(std::chrono::seconds(options.readTimeoutSeconds))
-        , m_killed(std::move(killed))
-    {
-    }
-    Answer ask(const QString &statements) override
-    {
-        VirtualTime::pass(kMoment);
-        if (*m_killed)
-            return Answer{{}, kGone};
-        Answer answer = m_session->ask(statements);
-        if (answer.error && answer.error->code == ErrorCode::Timeout)
-            m_breaker->awaitBreak(m_patience);
-        else
-            m_patience = m_readTimeout;
-        return answer;
-    }
-    Status execute(const QString &statement) override
-    {
-        const Answer answer = ask(statement);
-        return answer.error ? Status(*answer.error) : Status(Done{});
-    }
-    std::function<void()> canceller() const override
-    {
-        return [breaker = m_breaker] { breaker->breakNow(); };
-    }
-    std::optional<std::chrono::steady_clock::time_point> opened() const override { return m_session->opened(); }
-    /// Servers in memory come back without a moment in which they only listen: there is no hurry.
-    bool isReachable(Duration patience) override
-    {
-        const bool is = !*m_killed && m_session->isReachable(patience);
-        if (!is)
-            m_breaker->awaitBreak(250ms);
-        return is;
-    }
-    static inline const Error kGone{ErrorCode::Unreachable, u"the process was killed"_s, 2013};
-
-private:
-    static constexpr Duration kMoment = 200us;
-    class Breaker
-    {
-    public:
-        void breakNow()
-        {
-            const std::lock_guard lock(m_mutex);
-            m_broken = true;
-            m_changed.notify_all();
-        }
-        void awaitBreak(Duration most)
-        {
-            std::unique_lock lock(m_mutex);
-            m_changed.wait_for(lock, most, [this] { return m_broken; });
-        }
-
-    private:
-        std::mutex m_mutex;
-        std::condition_variable m_changed;
-        bool m_broken = false;
-    };
-
-    const std::unique_ptr<Session> m_session;
-    Duration m_patience; ///< the connect timeout, until the server has responded
-    const Duration m_readTimeout;
-    const std::shared_ptr<const std::atomic<bool>> m_killed;
-    const std::shared_ptr<Breaker> m_breaker = std::make_shared<Breaker>();
-};
 
 Settings settingsWith(const Policy &policy)
 {
@@ -157,16 +83,17 @@ MemoryService::MemoryService(MemoryWorld &world, const Settings &settings, const
         discover(server);
     (void)real.store.awaitWritten(kRound);
     m_thread = std::thread([this] { run(); });
+    m_starting.reset();
 }
 
 Environment MemoryService::environmentIn(MemoryWorld &world) const
 {
     Environment environment{world.clock};
-    environment.connect = [killed = m_killed, &fleet = world.servers](const InstanceKey &key,
-                                                                      const LinkOptions &options) {
-        return std::make_unique<ProcessSession>(std::make_unique<MemoryRoute>(fleet, key, options), options, killed);
+    const MemoryProcess process{world.servers, m_killed, world.aroundChange};
+    environment.connect = [process](const InstanceKey &key, const LinkOptions &options) {
+        return std::make_unique<MemoryLink>(process, key, options);
     };
-    environment.probeNetwork = memoryNetwork(world.servers, m_killed);
+    environment.probeNetwork = memoryNetwork(process);
     environment.lookUpName = [](const QString &host) -> Result<QString> { return host; };
     environment.lookUpAddresses = [](const QString &host) -> Result<HostAddresses> {
         return HostAddresses{host, {}, {}};
@@ -188,18 +115,30 @@ MemoryService::~MemoryService()
 
 void MemoryService::kill()
 {
+    if (isKilled())
+        return;
     if (m_ownStore)
         m_remains = std::make_unique<MemoryRemains>(store, watch.fleet());
+    // The database file itself is written only by checkpoints, which sync it.
+    if (const auto end = firstUnsyncedByte(store.file + u"-wal"_s); m_remains && !m_hasPower && end)
+        QFile::resize(m_remains->store + u"-wal"_s, *end);
     *m_killed = true;
     if (m_sharedConnection)
         (void)database.write(u"pragma query_only = 1"_s);
+}
+
+void MemoryService::cutPower()
+{
+    m_hasPower = false;
+    servers.abandonConnections(m_killed);
+    kill();
 }
 
 void MemoryService::killAt(int statement)
 {
     servers.interrupt(statement, [this](const MemoryServer &) -> std::optional<Error> {
         kill();
-        return ProcessSession::kGone;
+        return std::nullopt;
     });
 }
 
@@ -304,6 +243,7 @@ bool MemoryService::isQuiet()
 
 QString MemoryService::make(const QString &command, const QString &server, const QString &destination)
 {
+    const VirtualTime::InProcess inProcess(m_killed.get());
     ChangeOrder order{command, {server, 3306}};
     if (!destination.isEmpty())
         order.destination = {destination, 3306};

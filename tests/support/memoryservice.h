@@ -12,9 +12,6 @@
 
 namespace baton::test {
 
-/// Set when a process is killed. Nothing that it does from then on may reach the world.
-using KilledFlag = std::shared_ptr<const std::atomic<bool>>;
-
 /// Servers in memory, and the time that they and Baton live in. The first host is the master; the others replicate from it.
 struct MemoryWorld {
     explicit MemoryWorld(const QStringList &names, Flavor flavor = Flavor::MySQL, quint32 seed = 1);
@@ -27,6 +24,7 @@ struct MemoryWorld {
     int processes = 0;                      ///< services that were made
     /// Gives each new service its hooks, proxies and webhooks. Without it, there are none.
     std::function<void(Environment &, const KilledFlag &)> equip;
+    std::function<void(const QString &host)> aroundChange; ///< see MemoryProcess
 };
 
 /// The real Services on servers in memory and an SQLite backend, without the HTTP listener. With raft the node leads, and it ends a little
@@ -54,7 +52,11 @@ public:
     bool isQuiet();
     /// Kills the process: what it still does reaches neither the servers nor what is left of it.
     void kill();
-    /// The same just before it sends that statement, counted from now.
+    /// The same for its host. No connection is closed, and its own backend loses what was not synced.
+    void cutPower();
+    /// Stops all its threads for that long.
+    void suspend(Duration time) { VirtualTime::suspend(m_killed.get(), time); }
+    /// Kills it at that statement, counted from now. A request is sent and runs as a whole, or not at all.
     void killAt(int statement);
     /// From that statement on, the backend accepts no writes for some seconds. `isTakenOver`: then the process is killed, too.
     void loseBackendAt(int statement, bool isTakenOver);
@@ -85,6 +87,8 @@ private:
     Environment environmentIn(MemoryWorld &world) const;
 
     const std::shared_ptr<std::atomic<bool>> m_killed = std::make_shared<std::atomic<bool>>(false);
+    std::optional<VirtualTime::InProcess> m_starting{m_killed.get()};
+    bool m_hasPower = true;
     const std::unique_ptr<TempStore> m_ownStore; ///< either this or the next
     const std::unique_ptr<Database> m_sharedConnection;
     std::unique_ptr<MemoryRemains> m_remains;

@@ -15,20 +15,67 @@ static QString stateOfApplier(const MemoryServer &server)
     return server.listsOfSessions++ % 4 == 0 ? u"Opening tables"_s : u"Waiting for table metadata lock"_s;
 }
 
-ResultSet processListOf(const MemoryServer &server, const Neighbours &others)
+static QString secondsSince(SteadyTime then)
+{
+    return QString::number((steadyNow() - then) / 1s);
+}
+
+/// Only the leader of the oldest group shows that it waits for semi-sync.
+static QString stateOfCommit(const MemoryServer &server, qint64 session, const QString &otherwise)
+{
+    if (server.waiting.isEmpty() || server.waiting.first().session != session)
+        return otherwise;
+    return server.isMariaDb() ? u"Waiting for semi-sync ACK from slave"_s : u"Waiting for semi-sync ACK from replica"_s;
+}
+
+static QList<ResultSet::Row> rowsOfSessions(const MemoryServer &server)
 {
     QList<ResultSet::Row> rows;
+    for (const auto &one : server.connections) {
+        const bool runs = one->runs() && one->next < one->request.size();
+        const QString busy = one->isEnded ? u"Killed"_s : u"Query"_s;
+        rows << ResultSet::Row{QString::number(one->id),
+                               one->origin.user,
+                               u"10.0.0.9:4713"_s,
+                               runs ? busy : u"Sleep"_s,
+                               secondsSince(one->since),
+                               stateOfCommit(server, one->id, one->state),
+                               runs ? std::optional(one->request.at(one->next).text) : std::nullopt};
+    }
+    const QString queued = server.isMariaDb() ? u"Commit"_s : u"waiting for handler commit"_s;
+    for (const MemoryServer::Commit &one : server.waiting) {
+        if (one.isOfApplication)
+            rows << ResultSet::Row{QString::number(one.session),
+                                   u"app"_s,
+                                   u"10.0.0.8:4715"_s,
+                                   one.isKilled ? u"Killed"_s : u"Query"_s,
+                                   secondsSince(one.since),
+                                   stateOfCommit(server, one.session, queued),
+                                   u"COMMIT"_s};
+    }
+    return rows;
+}
+
+qsizetype sessionCountOf(const MemoryServer &server, const Neighbours &others)
+{
+    return server.connections.size() + qsizetype(server.clients.size()) + others.replicas.size()
+        + std::ranges::count(server.waiting, true, &MemoryServer::Commit::isOfApplication);
+}
+
+ResultSet processListOf(const MemoryServer &server, const Neighbours &others)
+{
+    QList<ResultSet::Row> rows = rowsOfSessions(server);
     if (server.locksTables)
         rows << ResultSet::Row{u"7"_s, u"app"_s, u"10.0.0.7:4711"_s, u"Sleep"_s, u"5"_s, QString(), std::nullopt};
     for (const auto &[id, user] : server.clients)
         rows << ResultSet::Row{QString::number(id), user,        u"10.0.0.8:4712"_s, u"Sleep"_s, u"5"_s,
                                QString(),           std::nullopt};
     for (const MemoryServer *replica : others.replicas)
-        rows << ResultSet::Row{QString::number(kDumpThreads + replica->serverId),
+        rows << ResultSet::Row{QString::number(replica->link.dumpThread),
                                u"repl"_s,
                                replica->ip + u":4714"_s,
                                u"Binlog Dump"_s,
-                               u"5"_s,
+                               secondsSince(replica->link.connectedAt),
                                QString(),
                                std::nullopt};
     if (server.isClosing && server.diskIsFull)

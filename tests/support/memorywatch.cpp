@@ -46,6 +46,7 @@ void MemoryWatch::round()
         const ServerPtr before = m_state.find(key);
         AttemptTimes times;
         times.sent = m_clock.now();
+        line.session->leaseAfterPause();
         ProbeResult result = probe(*line.session, line.memory, before->instance);
         times.done = m_clock.now();
         times.wall = m_clock.wall();

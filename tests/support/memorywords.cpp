@@ -24,7 +24,7 @@ Cells factsOfMySql(const MemoryServer &server)
             {u"performance_schema"_s, u"1"_s},
             {u"server_uuid"_s, server.uuid},
             {u"gtid_mode"_s, u"ON"_s},
-            {u"gtid_executed"_s, server.executed.toString()},
+            {u"gtid_executed"_s, server.committed().toString()},
             {u"gtid_purged"_s, server.purged.toString()}};
 }
 
@@ -54,7 +54,7 @@ int refusalOfMySql(const MemoryServer::Link &link, const QStringList &options)
 QString binlogState(const MemoryServer &server)
 {
     QStringList last;
-    const GtidSet logged = server.executed.united(setOf(server.log.join(u','))); // this overload caches
+    const GtidSet logged = server.executed.united(setOf(server.lastLogged()));
     for (const GtidSet::Origin &origin : logged.origins())
         last << u"%1:%2"_s.arg(origin.uuid).arg(logged.newest(origin));
     if (last.removeAll(server.lastLogged()) > 0)

@@ -11,6 +11,9 @@ namespace baton::test {
 VirtualTime::VirtualTime(quint32 /*seed*/, std::function<void(Duration)> /*passed*/) {}
 VirtualTime::~VirtualTime() = default;
 void VirtualTime::pass(Duration /*time*/) {}
+VirtualTime::InProcess::InProcess(const void *process) : m_before(process) {}
+VirtualTime::InProcess::~InProcess() = default;
+void VirtualTime::suspend(const void * /*process*/, Duration /*time*/) {}
 
 StillTime::StillTime() = default;
 StillTime::~StillTime() = default;
@@ -83,6 +86,7 @@ struct Thread {
     Nanos until = kForEver;
     bool isReady = true;
     bool isReleased = false; ///< by another thread, not by the time
+    const void *process = nullptr;
     int farewells = 0;
 };
 
@@ -141,6 +145,11 @@ public:
         if (other != m_threads.end())
             await(self, *other, kForEver);
     }
+    void suspend(const void *process, Nanos until)
+    {
+        m_suspended = process;
+        m_resumes = until;
+    }
     static void *run(void *thread);
 
 private:
@@ -172,7 +181,9 @@ private:
             m_ready.clear();
             Nanos next = kForEver;
             for (Thread *thread : m_threads) {
-                if (thread->isReady)
+                if (m_now < m_resumes && thread->process == m_suspended)
+                    next = std::min(next, m_resumes);
+                else if (thread->isReady)
                     m_ready.push_back(thread);
                 else
                     next = std::min(next, thread->until);
@@ -199,6 +210,8 @@ private:
     std::vector<Thread *> m_threads, m_ready;
     Nanos m_now = 1'772'366'400 * kSecond; // of every clock: 2026-03-01 12:00:00 UTC
     int m_contenders = 0;
+    const void *m_suspended = nullptr;
+    Nanos m_resumes = 0;
 };
 
 std::unique_ptr<Scheduler> scheduler;
@@ -286,6 +299,7 @@ int pthread_create(pthread_t *id, const pthread_attr_t *attributes, void *(*begi
     auto thread = std::make_unique<Thread>();
     thread->begin = begin;
     thread->argument = argument;
+    thread->process = self->process;
     scheduler->add(thread.get());
     const int error = realCreate(id, attributes, &Scheduler::run, thread.get());
     if (error != 0)
@@ -464,6 +478,23 @@ void VirtualTime::pass(Duration time)
 {
     if (self != nullptr)
         scheduler->await(*self, nullptr, scheduler->now() + std::chrono::nanoseconds(time).count());
+}
+
+VirtualTime::InProcess::InProcess(const void *process)
+    : m_before(self != nullptr ? std::exchange(self->process, process) : nullptr)
+{
+}
+
+VirtualTime::InProcess::~InProcess()
+{
+    if (self != nullptr)
+        self->process = m_before;
+}
+
+void VirtualTime::suspend(const void *process, Duration time)
+{
+    if (self != nullptr)
+        scheduler->suspend(process, scheduler->now() + std::chrono::nanoseconds(time).count());
 }
 
 StillTime::StillTime()

@@ -44,6 +44,21 @@ public:
 
     /// Lets the calling thread wait that long. Does nothing outside of virtual time.
     static void pass(Duration time);
+
+    /// While such an object lives, its thread belongs to a simulated process. So do the threads that it starts meanwhile, for good.
+    class InProcess
+    {
+    public:
+        explicit InProcess(const void *process);
+        ~InProcess();
+        InProcess(const InProcess &) = delete;
+        InProcess &operator=(const InProcess &) = delete;
+
+    private:
+        const void *m_before = nullptr;
+    };
+    /// As SIGSTOP and a later SIGCONT: the threads of that process get no turn. The calling thread runs until it waits.
+    static void suspend(const void *process, Duration time);
 };
 
 } // namespace baton::test

@@ -285,7 +285,7 @@ private Q_SLOTS:
         KeptCluster c(Lossless);
         const auto untilAlone = [&c](int times) {
             for (const Mono end = c.clock.now() + 10s; c.log.with(u"commits alone"_s) < times && c.clock.now() < end;) {
-                if (c.servers.state(u"a"_s).waitingCommits == 0)
+                if (c.servers.state(u"a"_s).waiting.size() == 0)
                     stallCommits(c);
                 c.run(250ms);
             }
@@ -354,7 +354,7 @@ private Q_SLOTS:
         QCOMPARE(c.changes, QStringList(2, u"a: FLUSH GENERAL LOGS"_s));
         stallCommits(c, false);
         c.run(4s);
-        QCOMPARE(c.servers.state(u"a"_s).waitingCommits, 0);
+        QCOMPARE(c.servers.state(u"a"_s).waiting.size(), 0);
     }
 
     void aPlanOnTheMasterIsInterruptedOnlyForCommitsThatHaveWaitedTooLong()

@@ -493,10 +493,14 @@ private Q_SLOTS:
     void aServerWithoutFreeConnectionsIsAProblem()
     {
         Site site;
-        site.servers.with(u"a"_s, [](MemoryServer &server) { server.variables[u"max_connections"_s] = u"1"_s; });
+        site.servers.with(u"a"_s, [](MemoryServer &server) {
+            server.variables[u"max_connections"_s] = u"20"_s;
+            for (int id = 100; id < 120; ++id)
+                server.clients[id] = u"app"_s;
+        });
         VirtualTime::pass(2min);
         QCOMPARE(site.verdict(), u"warning, connection-limit a");
-        site.servers.with(u"a"_s, [](MemoryServer &server) { server.variables[u"max_connections"_s] = u"2"_s; });
+        site.servers.with(u"a"_s, [](MemoryServer &server) { server.clients.clear(); });
         QCOMPARE(site.verdict(), u"ok");
     }
 

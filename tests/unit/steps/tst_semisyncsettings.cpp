@@ -125,11 +125,12 @@ private Q_SLOTS:
         const auto killed = [](const ServerPtr &replica, const QList<ServerPtr> &others) {
             ServerStage stage(Flavor::MySQL);
             const auto end = [&](ServerJob &job) { return endDumpThreads(job, {u"b"_s, 3306}, replica, others); };
+            const QString ofB = QString::number(stage.fleet.state(u"b"_s).link.dumpThread);
             return stage.jobs.with<Done>({u"a"_s, 3306}, 20s, end).ok()
-                ? stage.heard(u"a"_s).filter(u"KILL"_s).join(u' ')
+                ? stage.heard(u"a"_s).filter(u"KILL"_s).join(u' ').replace(ofB, u"b"_s)
                 : u"failed"_s;
         };
-        const QString ofB = u"KILL %1"_s.arg(kDumpThreads + 2);
+        const QString ofB = u"KILL b"_s;
         QCOMPARE(killed(replicaAt(u"b"_s, u"10.0.0.2"_s), {}), ofB);
         const ServerPtr c = replicaAt(u"c"_s, u"10.0.0.3"_s);
         QCOMPARE(killed(replicaAt(u"other"_s, u"10.9.9.9"_s), {c}), ofB);

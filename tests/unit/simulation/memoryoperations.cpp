@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // MemoryLife's steps for the switches, jobs, backups, names and the backend, and the operator who helps when nothing else will.
-#include "model/planning/completehistory.h"
 #include "model/topology/skippedtransactions.h"
 #include "server/store/backup.h"
-#include "tests/unit/service/memorylife.h"
+#include "tests/unit/simulation/memorylife.h"
 
 #include <QBuffer>
 
@@ -20,6 +19,11 @@ template<typename T>
 static QString errorIn(const Result<T> &result)
 {
     return result.ok() ? QString() : result.error().message;
+}
+
+static Drain drainOf(const QString &server)
+{
+    return {.selection = {DrainSelection::Kind::Server, server + u":3306"_s}, .owner = kOperator, .reason = u"work"_s};
 }
 
 Marking &MemoryLife::marking()
@@ -83,7 +87,7 @@ QString MemoryLife::repair(const QString &server, const QString & /*other*/)
 bool MemoryLife::hasBlockers() const
 {
     return m_mustLiftAgain || m_rules.isOn(Switch::Paused) || m_rules.isOn(Switch::Disabled)
-        || m_service->real.backendSync.node().brake.isEngaged() || !m_marked.isEmpty()
+        || m_service->real.backendSync.node().brake.isEngaged() || !m_marked.isEmpty() || !m_drained.isEmpty()
         || !jobsIn(JobState::Paused).isEmpty();
 }
 
@@ -107,6 +111,11 @@ QString MemoryLife::lift(const QString & /*server*/, const QString & /*other*/)
         if (!marking().endMaintenance(kOperator, marked).ok() && known && known->marks.inMaintenance)
             m_marked = marked.host;
     }
+    if (!m_drained.isEmpty()) {
+        const auto ended = m_service->real.drainBook.undrain(drainOf(m_drained).selection, kOperator, false);
+        if (ended.ok() || ended.error().code == ErrorCode::NotFound)
+            m_drained.clear();
+    }
     for (const Job &job : jobsIn(JobState::Paused))
         (void)m_service->real.jobBook.control(job.id, JobControl::Abort, kOperator);
     return {};
@@ -115,9 +124,10 @@ QString MemoryLife::lift(const QString & /*server*/, const QString & /*other*/)
 /// Called again and again while something has been wrong for this long. At first the operator only watches that Baton keeps still.
 void MemoryLife::helpAfter(Duration time)
 {
-    for (const QString &host : unfinishedRebuilds()) { // the operator finds that the hook has left no half copy
-        if (!m_site.runningHooks.contains(host) && m_service->plans.areFree({{host, 3306}}).ok())
-            (void)marking().untag(kOperator, {host, 3306}, {kSkippedTag.toString(), {}});
+    // As the manual says after a hook that has failed or was interrupted.
+    for (const QString &host : time >= 20s ? unfinishedRebuilds() : QStringList()) {
+        if (!m_site.runningHooks.contains(host) && !hasBlockers())
+            (void)change(u"rebuild"_s, host);
     }
     if (hasPolicy() && time >= 30s)
         bringMasterBack();
@@ -131,13 +141,9 @@ void MemoryLife::helpAfter(Duration time)
     const auto hasMore = [this](const auto &one) {
         return !one.second.executed.subtracted(m_world.servers.state(m_lastMaster).executed).isEmpty();
     };
-    if (hasPolicy() && time >= 40s && look().writers.isEmpty()
-        && (m_policy.fenceOnIsolation
-            || (look().servers.contains(m_lastMaster) && std::ranges::any_of(look().servers, hasMore)))) {
-        const ClusterPtr cluster = m_service->watch.fleet()->clusterOf({m_lastMaster, 3306});
-        if (cluster && !checkHasSentTransactions(*cluster, *cluster->master()).ok())
-            (void)change(u"set-writeable"_s, m_lastMaster);
-    }
+    if (hasPolicy() && time >= 40s && look().writers.isEmpty() && look().servers.contains(m_lastMaster)
+        && std::ranges::any_of(look().servers, hasMore))
+        (void)change(u"set-writeable"_s, m_lastMaster);
     if (time < 12s || m_service->isBackendAway() || !hasBlockers())
         return;
     if (time >= 20s) {
@@ -288,12 +294,9 @@ QString MemoryLife::stall(const QString &server, const QString & /*other*/)
     cutOff(true);
     const qint64 before = m_acknowledged.count();
     constexpr int kSeconds = 30;
-    for (int second = 0; second < kSeconds; ++second) {
-        write();
-        VirtualTime::pass(1s);
-    }
+    VirtualTime::pass(std::chrono::seconds(kSeconds));
     const ServerPtr known = m_service->watch.fleet()->find({server, 3306});
-    if (isQuiet && m_acknowledged.count() == before + kSeconds && !(known && known->instance.isStalled()))
+    if (isQuiet && m_acknowledged.count() >= before + kSeconds && !(known && known->instance.isStalled()))
         m_rules.violations << u"%1 has received nothing for 30 s, and Baton does not report it"_s.arg(server);
     cutOff(false);
     return {};
@@ -368,6 +371,33 @@ QString MemoryLife::outage(const QString &how, const QString & /*other*/)
     return errorIn(suffer());
 }
 
+QString MemoryLife::drain(const QString &server, const QString & /*other*/)
+{
+    if (!m_drained.isEmpty())
+        return {};
+    m_drained = server; // a request that fails may have been stored
+    return errorIn(m_service->real.drainBook.submit(drainOf(server), false, {}));
+}
+
+QStringList MemoryLife::wrongDrains(const Seen &seen) const
+{
+    QStringList wrong;
+    for (const DrainStatus &status : m_service->real.drainBook.held()) {
+        const auto server = seen.servers.find(m_drained);
+        if (server == seen.servers.end() || status.drain.selection != drainOf(m_drained).selection
+            || status.state != DrainState::Done)
+            continue;
+        const auto isItsReplica = [this](const auto &one) {
+            return one.second.link.source.host == m_drained && Seen::hears(one.second);
+        };
+        if (m_drained == seen.master || (hasPolicy() && server->second.link.acknowledges)
+            || m_site.published(m_alias).readers.contains(server->second.key)
+            || std::ranges::any_of(seen.servers, isItsReplica))
+            wrong << u"%1 is called safe to switch off, and is still in use"_s.arg(m_drained);
+    }
+    return wrong;
+}
+
 /// Waits for what follows the servers only after a delay, and compares it with them.
 QString MemoryLife::review(const QString & /*server*/, const QString & /*other*/)
 {
@@ -378,7 +408,7 @@ QString MemoryLife::review(const QString & /*server*/, const QString & /*other*/
     const qsizetype hooks = m_site.hookRuns.size();
     const bool isQuiet = jobsIn(JobState::Scheduled).isEmpty() && m_site.runningHooks.isEmpty();
     VirtualTime::pass(30s);
-    if (isQuiet && picture() == before && m_site.hookRuns.size() == hooks) {
+    if (isQuiet && m_drained.isEmpty() && picture() == before && m_site.hookRuns.size() == hooks) {
         const Seen seen = look();
         m_rules.violations << staleAlerts(seen) << wrongReaders(seen);
     }

@@ -28,9 +28,12 @@ public:
     /// What is untrue of a job that says it is done; empty if nothing is.
     QString untruthOf(const Job &job) const;
 
+    bool isOnlyWriter(const QString &host) const { return m_responding.size() == 1 && m_responding.contains(host); }
     int promotionsOf(const QString &host) const { return m_counts.promotions.value(host); }
 
-    QString markedServer; ///< the operator has put it into downtime or maintenance
+    QString markedServer;        ///< the operator has put it into downtime or maintenance
+    QString promotedBySql;       ///< the last server that the DBA has made the master
+    std::set<QString> strangers; ///< these names lead to servers that are not of the cluster
     bool recoversByHand = false;
     bool isFarSideFenced =
         false; ///< FenceMasterOnIsolation: a master behind a partition is read-only before it is replaced
@@ -49,6 +52,7 @@ private:
         Counts before;
     };
     void seeServer(const MemoryServer &server);
+    void seeSource(const MemoryServer &server);
     void seeChange(const Plan &plan);
     void forbid(const QString &action, Wall began, std::initializer_list<Switch> switches);
 
@@ -56,6 +60,8 @@ private:
     MemorySite &m_site;
     QMap<Switch, Wall> m_switchedOn;
     QSet<QString> m_writable;
+    QSet<QString> m_responding; ///< those of them that do not hang
+    QHash<QString, QString> m_sources;
     QSet<QString> m_awaiting; ///< writable, and their commits wait for a replica
     QSet<QString> m_masters;  ///< made writable by Baton or from the start, and neither restarted nor hung since
     Counts m_counts;

@@ -4,25 +4,28 @@
 #include "model/topology/serverstatus.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "server/usecases/clusters.h"
-#include "tests/unit/service/memorylife.h"
+#include "tests/unit/simulation/memorylife.h"
 
 namespace baton::test {
 
 using namespace Qt::StringLiterals;
 
-/// An application writes to each server that accepts it. What it gives to one of several, or to one that has just come back, is lost, unless
-/// that one stays the master.
 void MemoryLife::write()
 {
-    const QStringList writers = look().writers;
-    const bool mustKeep =
-        (hasPolicy() && !m_mayAcceptLoss) || (writers.size() == 1 && !m_outside.contains(writers.first()));
-    GtidSet &written = mustKeep ? m_acknowledged : m_lost;
-    for (const QString &host : writers) {
-        if (m_world.servers.write(host) > 0)
-            written = written.united(setOf(m_world.servers.state(host).log.last()));
-    }
+    m_world.servers.writeEverywhere();
     countLosses();
+}
+
+/// An application was told OK. Without a policy, what it gives to one of several writers, or to one that has just come back, may be lost,
+/// unless that one stays the master.
+void MemoryLife::noteCommit(const MemoryServer &server, const QString &gtid)
+{
+    const QString &host = server.key.host;
+    const bool mustKeep =
+        (hasPolicy() && !m_mayAcceptLoss) || (m_rules.isOnlyWriter(host) && !m_outside.contains(host));
+    GtidSet &written = mustKeep ? m_acknowledged : m_lost;
+    if (server.hasApplications)
+        written = written.united(setOf(gtid));
 }
 
 /// Without semi-sync a master takes with it what no other server has received.
@@ -33,7 +36,8 @@ void MemoryLife::countLosses()
     GtidSet there;
     const Seen seen = look();
     for (const auto &[host, server] : seen.servers)
-        there = server.isFar ? there : there.united(server.executed).united(server.link.retrieved);
+        there =
+            server.isFar || server.isCutFromBaton ? there : there.united(server.executed).united(server.link.retrieved);
     m_lost = m_lost.united(m_acknowledged.subtracted(there));
     m_acknowledged = m_acknowledged.intersected(there);
 }
@@ -54,10 +58,10 @@ QString MemoryLife::rest()
             end = m_world.clock.now() + kLongest;
         if (end - m_world.clock.now() < kLongest - kSilence)
             m_world.servers.endSilence();
-        const bool isBatonIsolated = m_world.servers.isBatonCutOff();
-        if (isBatonIsolated)
+        const bool hasFault = m_lastingFaults > 0 || m_world.servers.isBatonCutOff();
+        if (hasFault)
             end = m_world.clock.now() + kLongest;
-        wrong = isBatonIsolated ? QStringList{u"Baton is isolated"_s} : complaints();
+        wrong = hasFault ? QStringList{u"a fault lasts"_s} : complaints();
         if (!wrong.isEmpty() && !m_service->isKilled())
             helpAfter(m_world.clock.now() - (end - kLongest));
         if (!wrong.isEmpty() || m_service->isBackendAway())
@@ -76,6 +80,7 @@ QString MemoryLife::rest()
     for (bool ended = false; !ended;) {
         ended = m_service->until(isWell) && !m_service->isKilled();
         if (m_service->isKilled()) {
+            VirtualTime::pass(std::chrono::ceil<Duration>(std::max(m_batonReturns, steadyNow()) - steadyNow()));
             startBaton();
             end = m_world.clock.now() + kLongest;
         }
@@ -85,8 +90,11 @@ QString MemoryLife::rest()
         m_peer = startNode(nullptr, host);
     }
     m_world.servers.interrupt(0, {});
+    m_atMoments.clear();
     if (!m_rules.violations.isEmpty())
         return m_rules.violations.join(u'\n');
+    for (; !m_faultThreads.empty(); m_faultThreads.pop_front())
+        m_faultThreads.front().join();
     if (m_service->raft) {
         m_service->raft->loseQuorumAt(0, false);
         constexpr int kStepsPerComparison = 5; // it reads all rows of three stores
@@ -202,7 +210,17 @@ QStringList MemoryLife::complaints()
     if (!m_service->real.backendSync.node().isLeader)
         wrong << u"no node leads"_s;
     return wrong + namesLeadToTheWriter(seen) + (hasPolicy() ? policyComplaints(seen) : commitsWait(seen))
-        + proxyAndJobs(seen) + wrongVerdicts(seen);
+        + proxyAndJobs(seen) + wrongDrains(seen) + wrongVerdicts(seen) + otherClusterIsLeftAlone();
+}
+
+QStringList MemoryLife::otherClusterIsLeftAlone()
+{
+    if (m_policy.brakeMasters == 0)
+        return {};
+    const MemoryServer replica = m_world.servers.state(u"y"_s);
+    const bool isAsBefore = replica.link.source.host == kOtherMaster && replica.isOn(u"read_only"_s)
+        && !m_world.servers.state(kOtherMaster.toString()).link.exists();
+    return isAsBefore ? QStringList() : QStringList{u"the other cluster was changed"_s};
 }
 
 /// What /api/master/ answers for the alias, and for the address of the master and of each server that follows it.
@@ -255,7 +273,9 @@ QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
         wrong << u"%1 are on %2 and not on its master %3, and Baton does not report; it says: %4"_s.arg(
             alone.toString(), host, seen.master, said);
     if (seen.follows(host)) {
-        if (const GtidSet missing = m_acknowledged.subtracted(server.executed); !missing.isEmpty())
+        const GtidSet unapplied = m_acknowledged.subtracted(server.executed);
+        const GtidSet missing = unapplied.subtracted(server.link.retrieved).united(unapplied.intersected(m_applied));
+        if (!missing.isEmpty())
             wrong << u"acknowledged transactions are missing on %1: %2"_s.arg(host, missing.toString());
         if (!server.link.usesGtid && !hasBlockers())
             wrong << u"%1 was left without GTID"_s.arg(host);

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // MemoryLife's partitions. Clients write on both sides.
 #include "tests/support/fleetbuilder.h"
-#include "tests/unit/service/memorylife.h"
+#include "tests/unit/simulation/memorylife.h"
 
 namespace baton::test {
 
@@ -107,22 +107,20 @@ QString MemoryLife::partition(const QString &far, const QString & /*other*/)
     if (const ClusterPtr cluster = m_service->watch.fleet()->clusterOf({m_lastMaster, 3306});
         cluster && m_policy.fenceOnIsolation)
         node.emplace(*m_service, m_policy, cluster);
-    const auto writeFor = [&](int seconds) {
+    const auto passSeconds = [&](int seconds) {
         constexpr int kTicks = 4;
         for (int tick = 0; tick < seconds * kTicks; ++tick) {
-            if (tick % kTicks == 0)
-                write();
             if (node)
                 node->tick();
             VirtualTime::pass(1000ms / kTicks);
         }
     };
     separate(true);
-    writeFor(30);
+    passSeconds(30);
     separate(false);
     if (node) {
         node->endPartition();
-        writeFor(10);
+        passSeconds(10);
     }
     return {};
 }

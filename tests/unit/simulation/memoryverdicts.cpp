@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/changes.h"
-#include "tests/unit/service/memorylife.h"
 #include "tests/unit/service/printedadvice.h"
+#include "tests/unit/simulation/memorylife.h"
 
 namespace baton::test {
 

@@ -1,173 +1,21 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/unit/service/memorylife.h"
+#include "tests/unit/simulation/memorylife.h"
 
 namespace baton::test {
 
 using namespace Qt::StringLiterals;
 
-struct MemoryLife::Act {
-    const char *name;
-    int often;
-    Deed deed;
-    /// The servers that it can be done to now.
-    QStringList (*possible)(const MemoryLife &life, const Seen &seen);
-    enum class Kind { Change, Move, Fault, Job, Alone };
-    Kind kind = Kind::Change; ///< `Move`: it takes another follower, too; `Alone`: nothing else happens meanwhile
-};
-
-static QStringList onlyIf(bool isPossible, const QStringList &arguments)
+MemoryLife::MemoryLife(const LifeSetup &setup)
+    : m_setup(setup)
+    , m_random(setup.seed)
+    , m_world(QStringList{u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s}.first(setup.servers), setup.flavor, setup.seed)
 {
-    return isPossible ? arguments : QStringList();
-}
-
-const QList<MemoryLife::Act> &MemoryLife::acts()
-{
-    using Life = MemoryLife;
-    const auto follower = [](const Life &, const Seen &seen) { return seen.followers(); };
-    const auto away = [](const Life &, const Seen &seen) { return seen.away; };
-    const auto hanging = [](const Life &, const Seen &seen) { return seen.hanging; };
-    const auto master = [](const Life &, const Seen &seen) {
-        return seen.followers().isEmpty() ? QStringList() : QStringList{seen.master};
-    };
-    const auto nextToMaster = [](const Life &, const Seen &seen) {
-        QStringList found = seen.followers();
-        found.removeIf([&](const QString &host) { return seen.servers.at(host).link.source.host != seen.master; });
-        return found;
-    };
-    const auto stopped = [](const Life &life, const Seen &seen) {
-        QStringList found;
-        for (const auto &[host, server] : seen.servers) {
-            if (life.m_stopped.contains(host))
-                found << host;
-        }
-        return found;
-    };
-    const auto outside = [](const Life &life, const Seen &seen) {
-        QStringList found;
-        for (const auto &[host, server] : seen.servers) {
-            if (!seen.follows(host) && !life.m_stopped.contains(host))
-                found << host;
-        }
-        return found;
-    };
-    const auto always = [](const Life &, const Seen &) { return QStringList{QString()}; };
-    const auto withRaft = [](const Life &life, const Seen &) {
-        return life.m_world.group ? QStringList{QString()} : QStringList();
-    };
-    const auto besideAnother = [](const Life &, const Seen &) { return QStringList(); };
-    const auto unmarkedMaster = [](const Life &life, const Seen &seen) {
-        return life.m_marked.isEmpty() && !seen.master.isEmpty() ? QStringList{seen.master} : QStringList();
-    };
-    const auto blocked = [](const Life &life, const Seen &) { return onlyIf(life.hasBlockers(), {QString()}); };
-    const auto brakes = [](const Life &life, const Seen &seen) {
-        return onlyIf(life.m_policy.brakeMasters > 0 && !life.hasBlockers() && !seen.followers().isEmpty(),
-                      {seen.master});
-    };
-    const auto hooks = [](const Life &, const Seen &seen) {
-        return onlyIf(!seen.followers().isEmpty(), {u"ok"_s, u"ok"_s, u"failing"_s, u"unrecorded"_s});
-    };
-    const auto pausedJob = [](const Life &life, const Seen &) {
-        return onlyIf(!life.jobsIn(JobState::Paused).isEmpty(), {QString()});
-    };
-    const auto controls = [](const Life &, const Seen &) { return QStringList{u"pause"_s, u"abort"_s}; };
-    const auto oneNode = [](const Life &life, const Seen &seen) {
-        return onlyIf(!life.m_world.group && !life.m_peer && seen.hanging.isEmpty(), {QString()});
-    };
-    const auto masterOfOneNode = [](const Life &life, const Seen &seen) {
-        return onlyIf(!life.m_world.group && !life.m_peer && seen.hanging.isEmpty() && !seen.followers().isEmpty(),
-                      {seen.master});
-    };
-    const auto outages = [](const Life &life, const Seen &seen) {
-        return onlyIf(!life.m_world.group && life.m_marked.isEmpty() && !seen.followers().isEmpty(),
-                      {u"failing"_s, u"hanging"_s});
-    };
-    const auto replacedAndAway = [](const Life &life, const Seen &seen) {
-        QStringList found = onlyIf(!seen.master.isEmpty(), seen.away);
-        found.removeIf([&life](const QString &host) {
-            const ServerPtr known = life.m_service->watch.fleet()->find({host, 3306});
-            return !known || known->instance.isReplica();
-        });
-        return found;
-    };
-    using enum Act::Kind;
-    static const QList<Act> all{
-        {"switch", 12, &Life::switchTo, follower},
-        {"force", 4, &Life::forceTo, follower},
-        {"relocate", 8, &Life::relocate, follower, Move},
-        {"kill", 8, &Life::kill, master, Fault},
-        {"tear", 4, &Life::tear, master, Fault},
-        {"last", 6, &Life::last, nextToMaster, Fault},
-        {"kill", 4, &Life::kill, follower, Fault},
-        {"hang", 4, &Life::hang, master, Fault},
-        {"hang", 2, &Life::hang, follower, Fault},
-        {"boot", 20, &Life::boot, away},
-        {"go-on", 12, &Life::goOn, hanging},
-        {"stop", 4, &Life::stop, follower},
-        {"start", 8, &Life::start, stopped},
-        {"rejoin", 8, &Life::rejoin, outside},
-        {"copy", 4, &Life::copy, outside, Alone},
-        {"errant", 2, &Life::errant, follower},
-        {"later", 4, &Life::later, always, Alone},
-        {"baton", 4, &Life::killBaton, always, Alone},
-        {"disk", 4, &Life::replaceDisk, withRaft, Alone},
-        {"isolate-baton", 0, &Life::isolateBaton, besideAnother},
-        {"lose-acks", 4, &Life::loseAcknowledgements, &Life::mastersUnderPolicy, Alone},
-        {"slow-hook", 3, &Life::slowHook, &Life::mastersUnderPolicy, Alone},
-        {"forget-cluster", 3, &Life::forgetCluster, &Life::mastersOfWholeCluster, Alone},
-        {"unapplied", 6, &Life::killWhileApplying, &Life::mastersOfWholeCluster, Alone},
-        {"slow-handshake", 2, &Life::slowHandshake, away, Alone},
-        {"backend", 0, &Life::loseBackend, besideAnother},
-        {"offline", 2, &Life::offline, follower, Alone},
-        {"member", 2, &Life::member, follower, Alone},
-        {"depose", 0, &Life::depose, besideAnother},
-        {"doubt", 0, &Life::doubt, besideAnother},
-        {"pause", 3, &Life::pause, always, Alone},
-        {"disable", 2, &Life::disable, always, Alone},
-        {"downtime", 1, &Life::downtime, unmarkedMaster, Alone},
-        {"maintenance", 1, &Life::maintenance, unmarkedMaster, Alone},
-        {"repair", 3, &Life::repair, away, Alone},
-        {"lift", 4, &Life::lift, blocked, Alone},
-        {"rack", 3, &Life::rack, brakes, Alone},
-        {"roll", 6, &Life::roll, hooks, Job},
-        {"switch-to-hook", 0, &Life::switchToHook, besideAnother},
-        {"resume-job", 12, &Life::resumeJob, pausedJob, Job},
-        {"stop-job", 1, &Life::stopJob, controls},
-        {"schedule", 4, &Life::schedule, follower},
-        {"rename", 1, &Life::rename, always, Alone},
-        {"forget", 1, &Life::forget, follower, Alone},
-        {"boot-read-only", 8, &Life::bootReadOnly, away},
-        {"restore", 4, &Life::restore, oneNode, Alone},
-        {"fence-and-restore", 1, &Life::fenceAndRestore, masterOfOneNode, Alone},
-        {"outage", 2, &Life::outage, outages, Alone},
-        {"boot-older", 6, &Life::bootOlder, replacedAndAway, Alone},
-        {"stall", 2, &Life::stall, nextToMaster, Alone},
-        {"renumber", 6, &Life::renumber, away},
-        {"unname", 2, &Life::unname, master, Alone},
-        {"silence-dns", 1, &Life::silenceDns, master, Alone},
-        {"take-address", 2, &Life::takeAddress, nextToMaster, Alone},
-        {"review", 3, &Life::review, always, Alone},
-        {"partition", 12, &Life::partition, &Life::possiblePartitions, Alone},
-    };
-    return all;
-}
-
-const MemoryLife::Act *MemoryLife::actOf(const QString &name)
-{
-    const auto row = std::find_if(acts().cbegin(), acts().cend(),
-                                  [&](const Act &one) { return name == QLatin1StringView(one.name); });
-    return row == acts().cend() ? nullptr : &*row;
-}
-
-static QStringList hostsOf(quint32 seed)
-{
-    return QStringList{u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s}.first(3 + seed % 3);
-}
-
-MemoryLife::MemoryLife(Flavor flavor, quint32 seed, int nodes, DurabilityPolicy policy)
-    : m_random(seed)
-    , m_world(hostsOf(seed), flavor, seed)
-{
+    const int nodes = setup.nodes;
+    m_world.aroundChange = [this](const QString &host) { reachMoment(host); };
+    m_world.servers.onCommit([this](const MemoryServer &server, const QString &gtid) { noteCommit(server, gtid); });
+    if (setup.with.contains(u"late"))
+        m_world.servers.deliverLate(10s);
     if (nodes == 3)
         m_world.group.emplace();
     if (nodes == 2)
@@ -179,11 +27,12 @@ MemoryLife::MemoryLife(Flavor flavor, quint32 seed, int nodes, DurabilityPolicy 
     for (const QString &host : m_world.hosts)
         m_world.servers.with(host, [this](MemoryServer &server) {
             constexpr std::array<Duration, 6> kLags{0ms, 0ms, 0ms, 20ms, 300ms, 3s};
+            server.hasApplications = true;
             server.lag = kLags[size_t(m_random.bounded(int(kLags.size())))];
         });
-    chooseFeatures(seed);
-    if (policy != DurabilityPolicy::Unmanaged)
-        beginPolicy(policy);
+    chooseFeatures(setup.seed);
+    if (setup.policy != DurabilityPolicy::Unmanaged)
+        beginPolicy(setup.policy);
 
     m_service = startNode(nullptr, u"node"_s);
     if (m_policy.brakeMasters > 0)
@@ -192,9 +41,22 @@ MemoryLife::MemoryLife(Flavor flavor, quint32 seed, int nodes, DurabilityPolicy 
         m_peer = startNode(nullptr, u"peer"_s);
     if (!m_service->real.marking.setClusterAlias(u"dba"_s, u"a:3306"_s, m_alias).ok())
         throw std::runtime_error("the alias is not recorded");
-    write();
+    m_applications = std::thread([this] {
+        for (; !m_end.closed(); m_end.take(steadyNow() + 900ms))
+            write();
+    });
     if (const QString wrong = rest(); !wrong.isEmpty())
-        throw std::runtime_error(wrong.toStdString());
+        m_rules.violations << u"before the first step: "_s + wrong;
+}
+
+MemoryLife::~MemoryLife()
+{
+    m_end.close();
+    m_applications.join();
+    for (std::thread &fault : m_faultThreads)
+        fault.join();
+    m_atMoments.clear();
+    m_world.servers.onCommit({});
 }
 
 void MemoryLife::chooseFeatures(quint32 seed)
@@ -220,16 +82,11 @@ void MemoryLife::chooseFeatures(quint32 seed)
             m_rules.violations << u"%1 is restarted while the proxy has it as a reader"_s.arg(run.host);
         m_outside << run.host;
     };
+    m_site.onPublished = [this](const PublishedMaster &entry) {
+        if (entry.name == m_alias && entry.master.host != m_lastMaster && m_rules.strangers.contains(entry.master.host))
+            m_rules.violations << u"the proxy was given %1, which lacks the cluster's data"_s.arg(entry.master.host);
+    };
     m_site.hookEnds = [this](const MemorySite::HookRun &run) { return endHook(run); };
-}
-
-bool MemoryLife::isPossible(const QString &act)
-{
-    const QStringList words = act.section(u" & "_s, 0, 0).split(u' ');
-    const Seen seen = look();
-    return std::any_of(acts().cbegin(), acts().cend(), [&](const Act &one) {
-        return words.first() == QLatin1StringView(one.name) && one.possible(*this, seen).contains(words.value(1));
-    });
 }
 
 void MemoryLife::joinSemiSync()
@@ -247,6 +104,8 @@ MemoryLife::Seen MemoryLife::look()
 {
     Seen seen;
     for (const QString &host : m_world.hosts) {
+        if (m_rules.strangers.contains(host))
+            continue;
         MemoryServer server = m_world.servers.state(host);
         if (!server.runs || server.hangs) {
             (server.runs ? seen.hanging : seen.away) << host;
@@ -261,59 +120,13 @@ MemoryLife::Seen MemoryLife::look()
     return seen;
 }
 
-QString MemoryLife::draw()
-{
-    const auto oneOf = [this](const QStringList &all) { return all[m_random.bounded(int(all.size()))]; };
-    const Seen seen = look();
-    const auto drawn = [&](bool isSecond) {
-        QList<QPair<const Act *, QStringList>> possible;
-        int sum = 0;
-        for (const Act &act : acts()) {
-            const QStringList servers = act.possible(*this, seen);
-            if (servers.size() > int(act.kind == Act::Kind::Move) && !(isSecond && act.kind == Act::Kind::Alone)) {
-                possible.append({&act, servers});
-                sum += act.often;
-            }
-        }
-        int at = m_random.bounded(sum);
-        const auto found = std::find_if(possible.begin(), possible.end(),
-                                        [&at](const auto &one) { return (at -= one.first->often) < 0; });
-        auto &[act, servers] = *found;
-        QStringList words{QString::fromLatin1(act->name), oneOf(servers)};
-        servers.removeAll(words.last());
-        if (act->kind == Act::Kind::Move)
-            words << oneOf(servers + QStringList{seen.master});
-        return words.join(u' ').trimmed();
-    };
-    const QString act = drawn(false);
-    const int more = m_random.bounded(8);
-    const bool isAlone = actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Alone;
-    if (actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Job && more > 3) {
-        const int delay = m_random.bounded(20'000);
-        const QString second = more == 4 ? u"switch-to-hook"_s
-            : more == 5                  ? u"switch "_s + oneOf(m_world.hosts)
-                                         : drawn(true);
-        const bool isFault = actOf(second.section(u' ', 0, 0))->kind == Act::Kind::Fault;
-        return isFault && seen.followers().size() < 3 ? act : u"%1 & %2 %3"_s.arg(act).arg(delay).arg(second);
-    }
-    if (m_world.group && !isAlone && (more == 2 || more == 3))
-        return u"%1 & %2 %3"_s.arg(act, more == 2 ? u"depose"_s : u"doubt"_s).arg(1 + m_random.bounded(30));
-    if (!isAlone && more == 2)
-        return u"%1 & backend %2"_s.arg(act).arg(1 + m_random.bounded(300));
-    if (!isAlone && more == 7)
-        return u"%1 & isolate-baton %2"_s.arg(act).arg(1 + m_random.bounded(300));
-    if (more > 1 || isAlone || (more == 0 && seen.followers().size() < 3)) // two may be lost, and one has to be left
-        return act;
-    return more > 0 ? u"%1 & baton %2"_s.arg(act).arg(1 + m_random.bounded(300))
-                    : u"%1 & %2 %3"_s.arg(act).arg(m_random.bounded(100)).arg(drawn(true));
-}
-
 QString MemoryLife::live(const QString &act)
 {
     const QStringList parts = act.split(u" & "_s);
     ++m_steps;
     m_stepBegan = m_world.clock.now();
     m_errantWrites.clear();
+    m_applied = m_acknowledged;
     for (const QString &host : m_world.hosts) {
         m_promotions[host] = m_rules.promotionsOf(host);
         m_world.servers.with(host, [](MemoryServer &one) { one.handshake = {}; });
@@ -321,6 +134,9 @@ QString MemoryLife::live(const QString &act)
     m_isAlone = parts.size() == 1 && jobsIn(JobState::Scheduled).isEmpty();
     const bool wasQuiet = m_isAlone && problemsOfCluster().isEmpty()
         && m_site.openAlerts().filter(QRegularExpression(u"^(?!alert.recovery)"_s)).isEmpty();
+    static const QRegularExpression kPlannedWork(uR"(^(switch|relocate|drain|restart) [^&]+& [^&]*reboot [^&]+$)"_s);
+    m_isPlannedWork = kPlannedWork.match(act).hasMatch() && !mastersOfWholeCluster(*this, look()).isEmpty()
+        && problemsOfCluster().isEmpty();
     const qsizetype firstEvent = m_site.pager.events().size();
     QStringList said;
     std::vector<std::thread> others;
@@ -329,8 +145,13 @@ QString MemoryLife::live(const QString &act)
             return one && one->kind == Act::Kind::Fault;
         }))
         awaitReadiness();
+    m_moment = 0;
     for (const QString &part : parts.mid(1)) {
         QStringList words = part.split(u' ');
+        if (words.first() == u"at") {
+            m_atMoments.insert(words.at(1).toInt(), words.mid(2));
+            continue;
+        }
         if (!words.first().front().isDigit()) {
             said << carryOut(words);
             continue;
@@ -404,6 +225,11 @@ QString MemoryLife::start(const QString &server, const QString &)
     return said;
 }
 
+QString MemoryLife::restart(const QString &server, const QString & /*other*/)
+{
+    return change(u"restart-replica"_s, server);
+}
+
 QString MemoryLife::rejoin(const QString &server, const QString &)
 {
     const QString said = change(u"rejoin"_s, server);
@@ -431,7 +257,8 @@ void MemoryLife::awaitReadiness()
 {
     const auto isReady = [this] {
         const QStringList followers = look().followers();
-        return m_service->isKilled() || std::any_of(followers.cbegin(), followers.cend(), [this](const QString &host) {
+        return m_service->isKilled() || followers.isEmpty() || followers.contains(m_drained)
+            || std::any_of(followers.cbegin(), followers.cend(), [this](const QString &host) {
                    const ServerPtr server = m_service->watch.fleet()->find({host, 3306});
                    return server && !server->marks.downtime;
                });
@@ -452,7 +279,7 @@ QString MemoryLife::kill(const QString &server, const QString &)
 QString MemoryLife::tear(const QString &server, const QString &)
 {
     m_world.servers.with(server, [this](MemoryServer &one) {
-        if (!one.runs)
+        if (!one.acceptsWrites(false))
             return;
         one.runs = false;
         one.commit();
@@ -498,7 +325,7 @@ QString MemoryLife::hang(const QString &server, const QString &)
 
 QString MemoryLife::goOn(const QString &server, const QString &)
 {
-    m_world.servers.with(server, [](MemoryServer &one) { one.hangs = false; });
+    m_world.servers.with(server, [](MemoryServer &one) { one.hangs = !one.hasPower; });
     return {};
 }
 

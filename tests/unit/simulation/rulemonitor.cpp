@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/unit/service/rulemonitor.h"
+#include "tests/unit/simulation/rulemonitor.h"
 
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/rejoining.h"
@@ -23,10 +23,19 @@ void RuleMonitor::seeServer(const MemoryServer &server)
     if (!m_world.hosts.contains(host))
         return;
     const bool hasRestarted = std::exchange(m_counts.restarts[host], server.restarts) != server.restarts;
-    const bool isWritable = server.runs && !server.isOn(u"read_only"_s);
+    const bool isWritable = server.runs && !server.isOn(u"read_only"_s) && !strangers.contains(host);
+    if (strangers.contains(host) && server.runs && !server.executed.isEmpty() && server.isOn(u"read_only"_s))
+        violations << u"Baton made %1 read-only, which is not of the cluster"_s.arg(host);
+    seeSource(server);
+    if (isWritable && !server.hangs)
+        m_responding << host;
+    else
+        m_responding.remove(host);
+    // Baton cannot stop a request that runs before it reaches the server again. It has to fence that one like an old master.
+    const bool isUnseen = server.ranUnseenAt == m_world.clock.now();
     if (hasRestarted || !isWritable || server.hangs || (server.isFar && !isFarSideFenced))
         m_masters.remove(host);
-    if (isWritable && !hasRestarted && !m_writable.contains(host)) {
+    if (isWritable && !hasRestarted && !isUnseen && !m_writable.contains(host)) {
         ++m_counts.promotions[host];
         if (host == markedServer) // a promotion ends the downtime
             markedServer.clear();
@@ -43,6 +52,15 @@ void RuleMonitor::seeServer(const MemoryServer &server)
         m_writable << host;
     else
         m_writable.remove(host);
+}
+
+void RuleMonitor::seeSource(const MemoryServer &server)
+{
+    const QString &source = server.link.source.host;
+    const QString before = std::exchange(m_sources[server.key.host], source);
+    if (before != source && before == promotedBySql && m_masters.contains(before) && m_sources.contains(source)
+        && m_sources.value(source).isEmpty())
+        violations << u"Baton moved %1 from the master %2 to %3"_s.arg(server.key.host, before, source);
 }
 
 void RuleMonitor::set(Switch which, bool isOn)
@@ -103,6 +121,8 @@ void RuleMonitor::seeHookStart(const MemorySite::HookRun &run)
 {
     if (m_site.runningHooks.contains(run.host))
         violations << u"two hooks work on %1"_s.arg(run.host);
+    if (run.isRebuild && strangers.contains(run.host) && !m_world.servers.state(run.host).executed.isEmpty())
+        violations << u"a rebuild deletes the data of %1, which is not of the cluster"_s.arg(run.host);
     if (m_masters.contains(run.host))
         violations << u"a hook works on the master %1"_s.arg(run.host);
     if (!run.isRebuild && hasHookFailed)

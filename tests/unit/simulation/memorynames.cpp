@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/unit/service/memorylife.h"
+#include "tests/unit/simulation/memorylife.h"
 
 namespace baton::test {
 

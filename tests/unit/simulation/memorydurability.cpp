@@ -3,8 +3,7 @@
 //
 // MemoryLife under a durability policy. No acknowledged write may be lost then, unless a person has accepted that.
 #include "model/durability/serverrecord.h"
-#include "model/durability/upkeep.h"
-#include "tests/unit/service/memorylife.h"
+#include "tests/unit/simulation/memorylife.h"
 
 namespace baton::test {
 
@@ -40,7 +39,7 @@ bool MemoryLife::mayRefuseFailover(const QString &master)
         return isReplica(one.first) && one.second.link.acknowledges && !m_stopped.contains(one.first);
     };
     const auto hasJustStarted = [&](const auto &one) {
-        const Duration untilConfirmed = std::chrono::seconds(kShortestRunSeconds) + m_policy.instancePoll;
+        const Duration untilConfirmed = 3s + m_policy.instancePoll; // as the manual says
         return isReplica(one.first) && one.second.started + untilConfirmed > m_stepBegan;
     };
     return std::ranges::any_of(seen.away + seen.hanging, isReplica) || std::ranges::any_of(seen.servers, hasJustStarted)
@@ -79,11 +78,18 @@ void MemoryLife::expectCommitsToResume(const QString &master, const QString &sit
         VirtualTime::pass(1s);
         if (const QString now = look().master; !now.isEmpty() && now != master) // by a scheduled switchover
             return;
-        // A real server logs no further commits while a few groups wait.
-        completes = m_world.servers.state(master).waitingCommits == 0 && m_world.servers.write(master) == 1;
+        completes = completes || m_world.servers.state(master).waiting.isEmpty();
     }
     if (m_policy.durability.byFilter.value(u"*"_s) == DurabilityPolicy::Lossless && !completes)
         m_rules.violations << u"commits on %1 still wait 10 s after %2"_s.arg(master, situation);
+}
+
+/// Planned work must not keep a dead master from being replaced while two other servers replicate or could.
+void MemoryLife::expectReplacement(const QString &dead)
+{
+    const Seen seen = look();
+    if (m_isPlannedWork && seen.writers.isEmpty() && seen.servers.size() >= 2 && !hasBlockers())
+        m_rules.violations << u"only %1 is down, and no server has taken over for 30 s"_s.arg(dead);
 }
 
 /// The packets from the replicas to the master are lost, while several clients write.
@@ -200,8 +206,8 @@ QStringList MemoryLife::policyComplaints(const Seen &seen) const
     if (!waits || record->phase != DurabilityPhase::Protected)
         return {u"%1 acknowledges, and %2 is not protected"_s.arg(acknowledging.first(), seen.master)};
     const auto isConfirmed = [&](const QString &host) {
-        const ServerPtr replica = m_service->watch.fleet()->find({host, 3306});
-        return replica && isSameRun(record->replicas.value(replica->key()).startedAt, replica->instance.startedAt);
+        const qint64 recorded = record->replicas.value({host, 3306}).startedAt;
+        return std::abs(recorded - unixTimeAt(seen.servers.at(host).started)) <= 2;
     };
     if (!std::ranges::all_of(acknowledging, isConfirmed))
         return {u"%1 acknowledge, and not all are confirmed in the record of %2"_s.arg(acknowledging.join(u", "),

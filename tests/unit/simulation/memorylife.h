@@ -2,22 +2,35 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "tests/unit/service/rulemonitor.h"
+#include "tests/unit/simulation/rulemonitor.h"
 
 #include <QRandomGenerator>
+#include <list>
 
 namespace baton::test {
+
+/// All that decides a life, except its acts.
+struct LifeSetup {
+    Flavor flavor = Flavor::MySQL;
+    quint32 seed = 1; ///< for the settings, the order of threads, and the acts that are drawn
+    int nodes = 1;    ///< 1; 2, which share a backend; or 3, with raft
+    int servers = 3;
+    DurabilityPolicy policy = DurabilityPolicy::Unmanaged;
+    QStringList with{}; ///< the groups of acts and laws that are not on by default
+};
 
 /// A fleet in memory that goes through acts, each of which begins with what the one before has left. Like tests/year, which
 /// does this with real servers. An act is written as `kill a`, `relocate c b`, `switch b & 20 kill a` (20 ms later) or `switch b & baton 37`
 /// (Baton is killed before its 37th statement). With raft another node leads then, and there is also `switch b & depose 5`: the leader loses
 /// its quorum at its 5th entry; with `doubt 5` the next leader has that entry all the same. Without raft, `switch b & backend 37` takes
 /// the backend away at that statement; with an even number, another process takes over when it returns.
+/// `switch b & at 7 cut target 14` is at a moment: 1 is before Baton's first request that changes a server, 2 before its response, and so on.
 class MemoryLife
 {
 public:
-    /// The seed decides about the fleet, the settings and the acts. `nodes`: 1; 2, which share a backend; or 3, with raft.
-    MemoryLife(Flavor flavor, quint32 seed, int nodes, DurabilityPolicy policy);
+    explicit MemoryLife(const LifeSetup &setup);
+    ~MemoryLife();
+    Q_DISABLE_COPY_MOVE(MemoryLife)
     /// Whether the first part of the act could be drawn now.
     bool isPossible(const QString &act);
     /// An act that is possible now.
@@ -32,11 +45,23 @@ public:
 
 private:
     using Deed = QString (MemoryLife::*)(const QString &server, const QString &other);
-    struct Act;
+    struct Seen;
+    struct Act {
+        const char *name;
+        int often;
+        Deed deed;
+        /// The servers that it can be done to now.
+        QStringList (*possible)(const MemoryLife &life, const Seen &seen);
+        /// `Move` takes another follower too, and `Lasting` a number of seconds. `Alone`: nothing else happens meanwhile.
+        enum class Kind { Change, Move, Fault, Job, Alone, Lasting };
+        Kind kind = Kind::Change;
+        const char *group = nullptr; ///< see LifeSetup::with
+    };
     static const QList<Act> &acts();
+    QString drawAct(const Seen &seen, const std::function<bool(const Act &)> &fits);
+    QString drawDisturbances(const Seen &seen);
     static const Act *actOf(const QString &name);
     QString carryOut(const QStringList &words);
-    struct Seen;
     Seen look();
 
     // What people do. Each returns what went wrong, or nothing.
@@ -46,6 +71,7 @@ private:
     QString relocate(const QString &server, const QString &other);
     QString stop(const QString &server, const QString &);
     QString start(const QString &server, const QString &);
+    QString restart(const QString &server, const QString &other);
     QString rejoin(const QString &server, const QString &);
     QString copy(const QString &server, const QString &);
     // What befalls servers and Baton.
@@ -88,6 +114,7 @@ private:
     QString stall(const QString &server, const QString &other);
     QString restore(const QString &, const QString &);
     QString outage(const QString &how, const QString &);
+    QString drain(const QString &server, const QString &other);
     QString review(const QString &, const QString &);
     Marking &marking();
     QList<Job> jobsIn(JobState state) const;
@@ -101,6 +128,7 @@ private:
     void recoverByHand();
     QStringList staleAlerts(const Seen &seen) const;
     QStringList wrongReaders(const Seen &seen) const;
+    QStringList wrongDrains(const Seen &seen) const;
     QStringList proxyAndJobs(const Seen &seen);
 
     // Under a durability policy (memorydurability.cpp).
@@ -115,6 +143,7 @@ private:
     QString forgetCluster(const QString &master, const QString &other);
     QString killWhileApplying(const QString &master, const QString &other);
     void expectCommitsToResume(const QString &master, const QString &situation);
+    void expectReplacement(const QString &dead);
     QStringList policyComplaints(const Seen &seen) const;
 
     // Partitions (memorypartitions.cpp).
@@ -122,6 +151,29 @@ private:
     QString partition(const QString &far, const QString &);
     QString isolateBaton(const QString &statement, const QString &other);
     QString slowHandshake(const QString &server, const QString &other);
+
+    // Faults that end by themselves (memoryfaults.cpp).
+    void after(Duration time, const std::function<void()> &end);
+    void reachMoment(const QString &host);
+    QString reboot(const QString &server, const QString &seconds);
+    QString cutPower(const QString &server, const QString &seconds);
+    QString cutPowerOfSite(const QString &server, const QString &seconds);
+    QString crash(const QString &baton, const QString &seconds);
+    QString suspend(const QString &baton, const QString &seconds);
+    QString cutLink(const QString &server, const QString &seconds);
+    QString longStatement(const QString &server, const QString &seconds);
+    QString useUpConnections(const QString &server, const QString &seconds);
+
+    // The DBA (memorydba.cpp).
+    bool runSql(const QString &host, QString statements);
+    void attachBySql(const QString &host, const QString &source);
+    void promoteBySql(const QString &candidate);
+    QString endOutageBySql(const QString &dba, const QString &seconds);
+    QString switchBySql(const QString &server, const QString &other);
+    QString reinstall(const QString &server, const QString &other);
+    QString reuse(const QString &server, const QString &other);
+    QString restoreServer(const QString &server, const QString &other);
+    QString retire(const QString &server, const QString &other);
 
     // Faults of names and addresses (memorynames.cpp).
     QString renumber(const QString &server, const QString &other);
@@ -132,6 +184,7 @@ private:
 
     void awaitReadiness();
     void write();
+    void noteCommit(const MemoryServer &server, const QString &gtid);
     void countLosses();
     QString rest();
     void settle();
@@ -142,6 +195,7 @@ private:
     // The questions at rest (memoryquestions.cpp). Each returns what is wrong.
     QStringList complaints();
     QStringList namesLeadToTheWriter(const Seen &seen);
+    QStringList otherClusterIsLeftAlone();
     QStringList commitsWait(const Seen &seen);
     QStringList complaintsAbout(const QString &host, const Seen &seen);
     bool mayStandAside(QString host, const Seen &seen) const;
@@ -156,6 +210,7 @@ private:
 
     static constexpr QStringView kOtherMaster = u"x"; ///< of a second cluster, which Baton does not recover
 
+    const LifeSetup m_setup;
     QRandomGenerator m_random;
     MemoryWorld m_world;
     MemorySite m_site{m_world};
@@ -167,13 +222,24 @@ private:
     bool m_mustLiftAgain = false;              ///< the operator's last requests met a node without a quorum
     QString m_marked;                          ///< in the operator's downtime or maintenance
     QString m_nextHook = QStringLiteral("ok"); ///< see roll()
+    QString m_drained;                         ///< the server that the operator has drained
     int m_steps = 0;
+    int m_moment = 0; ///< of the present step
+    QMultiMap<int, QStringList> m_atMoments;
+    int m_lastingFaults = 0;
+    std::list<std::thread> m_faultThreads;
+    SteadyTime m_batonReturns;    ///< if it is dead
+    bool m_isPlannedWork = false; ///< the step is planned work in a whole cluster, and the death of one server
+    int m_installations = 0;
+    Mailbox<Done> m_end;
+    std::thread m_applications;
     Mono m_stepBegan = kNever;
     int m_addresses = 0;    ///< how many new IP addresses were given out
     bool m_isAlone = false; ///< nothing else happens beside the present act
     bool m_hasSemiSync = false;
     bool m_mayAcceptLoss = false; ///< under a policy: a person has ordered a failover since all was last well
     GtidSet m_acknowledged;       ///< each of these must be on the master
+    GtidSet m_applied;            ///< those of them that each replica must have applied by the end of the step
     GtidSet m_lost;               ///< acknowledged, and then on no server that runs
     GtidSet m_told;               ///< on a replica alone, and Baton has told of it (MariaDB)
     QMultiHash<QString, QString> m_errantWrites; ///< GTIDs by server: on MariaDB, in the present act

@@ -1,0 +1,168 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// MemoryLife's careful DBA, who works by SQL, does not tell Baton, and believes only the servers.
+#include "tests/support/memoryclient.h"
+#include "tests/unit/simulation/memorylife.h"
+
+namespace baton::test {
+
+using namespace Qt::StringLiterals;
+
+static GtidSet receivedBy(const MemoryServer &server)
+{
+    return server.executed.united(server.link.retrieved);
+}
+
+/// The statements are MySQL's. Typing them takes a moment.
+bool MemoryLife::runSql(const QString &host, QString statements)
+{
+    VirtualTime::pass(200ms);
+    const MemoryServer server = m_world.servers.state(host);
+    if (server.isMariaDb())
+        statements.replace(u"REPLICATION SOURCE"_s, u"MASTER"_s)
+            .replace(u"SOURCE_AUTO_POSITION=1"_s, u"MASTER_USE_GTID=slave_pos"_s)
+            .replace(u"SOURCE"_s, u"MASTER"_s)
+            .replace(u"REPLICA"_s, u"SLAVE"_s)
+            .replace(u"_source_"_s, u"_master_"_s);
+    return MemoryClient(m_world.servers, server.key, {u"dba"_s, server.isFar}, 5s, 10s).execute(statements).ok();
+}
+
+void MemoryLife::attachBySql(const QString &host, const QString &source)
+{
+    const MemoryServer server = m_world.servers.state(host);
+    const QString position = server.isMariaDb() && !server.link.exists()
+        ? u"SET GLOBAL gtid_slave_pos = '%1'; "_s.arg(toMariaDb(server.position()))
+        : QString();
+    const QString change = u"CHANGE REPLICATION SOURCE TO SOURCE_HOST='%1', SOURCE_PORT=3306, SOURCE_AUTO_POSITION=1"_s;
+    (void)runSql(host,
+                 u"SET GLOBAL rpl_semi_sync_source_enabled = OFF; STOP REPLICA; %1%2; START REPLICA"_s.arg(
+                     position, change.arg(source)));
+}
+
+/// Gives up if the candidate lacks something that a reachable server has, or if any server may take writes.
+void MemoryLife::promoteBySql(const QString &candidate)
+{
+    const auto isReached = [&](const MemoryServer &server) {
+        return server.isFar == m_world.servers.state(candidate).isFar;
+    };
+    const auto isSafe = [&] {
+        const Seen seen = look();
+        const auto hasMore = [&](const auto &one) {
+            return isReached(one.second) && !seen.servers.at(candidate).executed.contains(receivedBy(one.second));
+        };
+        const auto mayWrite = [this](const QString &host) {
+            const MemoryServer server = m_world.servers.state(host);
+            return server.hasPower && !server.isOn(u"read_only"_s);
+        };
+        return seen.servers.contains(candidate) && seen.writers.isEmpty()
+            && std::ranges::none_of(seen.hanging, mayWrite) && std::ranges::none_of(seen.servers, hasMore);
+    };
+    for (int second = 0; second < 5 && !isSafe(); ++second)
+        VirtualTime::pass(1s);
+    if (!isSafe() || !runSql(candidate, u"STOP REPLICA; RESET REPLICA ALL"_s))
+        return;
+    VirtualTime::pass(200ms);
+    if (!isSafe())
+        return;
+    const MemoryServer server = m_world.servers.state(candidate);
+    // What only servers that are out of reach have is the DBA's loss.
+    m_lost = m_lost.united(m_acknowledged.subtracted(server.executed));
+    m_acknowledged = m_acknowledged.intersected(server.executed);
+    m_outside += QSet(m_world.hosts.cbegin(), m_world.hosts.cend());
+    m_outside.remove(candidate);
+    m_rules.promotedBySql = candidate;
+    if (!MemoryClient(m_world.servers, server.key, {u"dba"_s, server.isFar})
+             .execute(u"SET GLOBAL read_only = OFF"_s)
+             .ok())
+        return;
+    for (const auto &[host, other] : look().servers) {
+        if (host != candidate && other.link.source.host != candidate && isReached(other))
+            attachBySql(host, candidate);
+    }
+}
+
+/// If nobody can write after that many seconds, the DBA promotes the server that has the most. Among equals, that is the old master after
+/// an even number, and otherwise the one that Baton had begun to promote.
+QString MemoryLife::endOutageBySql(const QString & /*dba*/, const QString &seconds)
+{
+    after(std::chrono::seconds(seconds.toInt()), [this, switchesBack = seconds.toInt() % 2 == 0] {
+        const auto rank = [&](const auto &one) {
+            const MemoryServer &server = one.second;
+            const bool isWanted = switchesBack ? one.first == m_lastMaster : server.link.source.isDetached();
+            return std::pair(receivedBy(server).count(), isWanted);
+        };
+        const Seen seen = look();
+        if (seen.writers.isEmpty() && !seen.servers.empty())
+            promoteBySql(std::ranges::max_element(seen.servers, {}, rank)->first);
+    });
+    return {};
+}
+
+/// If that fails, the old master takes writes again.
+QString MemoryLife::switchBySql(const QString &server, const QString & /*other*/)
+{
+    const QString master = look().master;
+    if (master.isEmpty() || !runSql(master, u"SET SESSION lock_wait_timeout = 5; SET GLOBAL read_only = ON"_s))
+        return {};
+    promoteBySql(server);
+    if (look().writers.isEmpty())
+        promoteBySql(master);
+    return {};
+}
+
+/// A new installation with the package's defaults and Baton's account: empty and writable. No application uses it.
+QString MemoryLife::reinstall(const QString &server, const QString & /*other*/)
+{
+    constexpr quint32 kFirstNewId = 100;
+    m_rules.strangers.insert(server);
+    m_world.servers.kill(server);
+    m_world.servers.with(server, [this](MemoryServer &one) {
+        MemoryServer fresh(one.key, one.flavor, kFirstNewId + quint32(++m_installations), false);
+        fresh.runs = false;
+        fresh.restarts = one.restarts;
+        fresh.ip = fresh.dnsRecord = one.ip;
+        one = std::move(fresh);
+    });
+    countLosses();
+    m_world.servers.start(server);
+    return {};
+}
+
+/// The host of a server that is down gets another job, and other data.
+QString MemoryLife::reuse(const QString &server, const QString & /*other*/)
+{
+    (void)reinstall(server, {});
+    (void)m_world.servers.write(server, 3);
+    return {};
+}
+
+/// The server gets a copy of the master's data, and is attached.
+QString MemoryLife::restoreServer(const QString &server, const QString & /*other*/)
+{
+    const QString master = look().master;
+    if (master.isEmpty())
+        return {};
+    m_world.servers.kill(server);
+    m_site.copy(server, master);
+    m_world.servers.with(server, [this](MemoryServer &one) {
+        one.configured[u"read_only"_s] = u"ON"_s;
+        one.hasApplications = true;
+        if (hasPolicy() || m_hasSemiSync)
+            one.acknowledge();
+    });
+    m_rules.strangers.erase(server);
+    (void)boot(server, {});
+    attachBySql(server, master);
+    return {};
+}
+
+/// The replica is switched off and forgotten. A later step may start it again.
+QString MemoryLife::retire(const QString &server, const QString & /*other*/)
+{
+    (void)runSql(server, u"STOP REPLICA"_s);
+    (void)kill(server, {});
+    return forget(server, {});
+}
+
+} // namespace baton::test
