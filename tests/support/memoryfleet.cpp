@@ -64,7 +64,11 @@ void MemoryFleet::with(const QString &host, const std::function<void(MemoryServe
     const std::lock_guard lock(m_mutex);
     MemoryServer &server = m_servers.at({host, 3306});
     const bool acknowledged = server.mayAcknowledge();
+    const bool lostAcknowledgements = server.losesAcknowledgements;
     job(server);
+    // TCP loses them for good only together with the connection.
+    if (lostAcknowledgements && !server.losesAcknowledgements && server.link.receiver == Thread::Running)
+        server.link.receiver = Thread::Connecting;
     if (server.mayAcknowledge() != acknowledged) // as if it had been configured so
         server.link.acknowledges = !acknowledged;
     flow();

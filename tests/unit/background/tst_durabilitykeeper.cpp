@@ -351,7 +351,7 @@ private Q_SLOTS:
         KeptCluster c(Strict);
         stallCommits(c);
         c.run(7s);
-        QCOMPARE(c.changes, QStringList(2, u"a: FLUSH GENERAL LOGS"_s));
+        QCOMPARE(c.changes, QStringList{u"a: FLUSH GENERAL LOGS"_s}); // it still waits
         stallCommits(c, false);
         c.run(4s);
         QCOMPARE(c.servers.state(u"a"_s).waiting.size(), 0);

@@ -31,7 +31,7 @@ void MemoryLife::beginPolicy(DurabilityPolicy policy)
 bool MemoryLife::mayRefuseFailover(const QString &master)
 {
     // A second fault can come before Baton has confirmed its record after the first one.
-    if (!m_isAlone || master != m_lastMaster || !m_world.servers.state(master).awaitsReplicas())
+    if (!m_isAlone || m_hasLastingFault || master != m_lastMaster || !m_world.servers.state(master).awaitsReplicas())
         return true;
     const Seen seen = look();
     const auto isReplica = [&](const QString &host) { return m_world.servers.state(host).link.source.host == master; };
@@ -46,22 +46,27 @@ bool MemoryLife::mayRefuseFailover(const QString &master)
         || std::ranges::none_of(seen.servers, canTakeOver);
 }
 
-/// The guarantee leaves it to the operator to start a master that Baton may not replace.
+/// The guarantee leaves it to the operator to start a master that Baton may not replace. Without a policy, one that has restarted may also
+/// stay read-only.
 void MemoryLife::bringMasterBack()
 {
     const Seen seen = look();
     for (const QString &host : seen.writers.isEmpty() ? m_world.hosts : QStringList()) {
         const MemoryServer server = m_world.servers.state(host);
         const auto isItsReplica = [&host](const auto &one) { return one.second.link.source.host.endsWith(host); };
-        const bool isMaster =
-            !server.link.source.isValid() && (host == m_lastMaster || std::ranges::any_of(seen.servers, isItsReplica));
-        if (!isMaster || !mayRefuseFailover(host))
+        const bool wasLastMaster = host == m_rules.lastPromoted;
+        const bool isMaster = wasLastMaster
+            || (!server.link.source.isValid()
+                && (host == m_lastMaster || std::ranges::any_of(seen.servers, isItsReplica)));
+        if (!isMaster || !mayRefuseFailover(host) || m_rules.strangers.contains(host))
             continue;
         m_world.servers.with(host, [](MemoryServer &one) { one.dnsRecord = one.ip; }); // Baton has to find it
         if (!server.runs)
             (void)boot(host, {});
         else if (server.hangs)
             (void)goOn(host, {});
+        else if (!hasPolicy() && wasLastMaster && server.started >= m_stepBegan)
+            (void)change(u"set-writeable"_s, host);
     }
 }
 

@@ -18,6 +18,7 @@ void MemoryLife::after(Duration time, const std::function<void()> &end)
 {
     const VirtualTime::InProcess outsideOfBaton(nullptr);
     ++m_lastingFaults;
+    m_hasLastingFault = true;
     m_faultThreads.emplace_back([this, time, end] {
         VirtualTime::pass(time);
         end();

@@ -126,7 +126,7 @@ QString MemoryLife::live(const QString &act)
     ++m_steps;
     m_stepBegan = m_world.clock.now();
     m_errantWrites.clear();
-    m_applied = m_acknowledged;
+    m_hasLastingFault = false;
     for (const QString &host : m_world.hosts) {
         m_promotions[host] = m_rules.promotionsOf(host);
         m_world.servers.with(host, [](MemoryServer &one) { one.handshake = {}; });

@@ -227,6 +227,7 @@ private:
     int m_moment = 0; ///< of the present step
     QMultiMap<int, QStringList> m_atMoments;
     int m_lastingFaults = 0;
+    bool m_hasLastingFault = false; ///< the present step has had one
     std::list<std::thread> m_faultThreads;
     SteadyTime m_batonReturns;    ///< if it is dead
     bool m_isPlannedWork = false; ///< the step is planned work in a whole cluster, and the death of one server

@@ -129,7 +129,7 @@ void MemoryLife::helpAfter(Duration time)
         if (!m_site.runningHooks.contains(host) && !hasBlockers())
             (void)change(u"rebuild"_s, host);
     }
-    if (hasPolicy() && time >= 30s)
+    if (time >= (hasPolicy() ? 30s : 45s) && (hasPolicy() || m_hasLastingFault))
         bringMasterBack();
     const bool isRefused =
         !hasPolicy() && m_policy.mostLostTransactions >= 0 && time >= 40s && isRefusedWith(u"MaxLostTransactions");
@@ -427,6 +427,7 @@ QStringList MemoryLife::staleAlerts(const Seen &seen) const
             || (type == u"alert.problem" && (!isWell || followers.size() + 1 < m_world.hosts.size()))
             || (type == u"alert.durability"
                 && (!isWell || !policyComplaints(seen).isEmpty() || followers.size() + 1 < m_world.hosts.size()))
+            || (type == u"alert.drain" && followers.size() + 1 < m_world.hosts.size())
             || (type == u"alert.brake" && m_service->real.backendSync.node().brake.isEngaged());
         if (!hasCause)
             wrong << u"the cause of %1 has ended, and the alert is still open"_s.arg(alert);

@@ -24,8 +24,10 @@ void MemoryLife::noteCommit(const MemoryServer &server, const QString &gtid)
     const bool mustKeep =
         (hasPolicy() && !m_mayAcceptLoss) || (m_rules.isOnlyWriter(host) && !m_outside.contains(host));
     GtidSet &written = mustKeep ? m_acknowledged : m_lost;
-    if (server.hasApplications)
-        written = written.united(setOf(gtid));
+    if (!server.hasApplications)
+        return;
+    written = written.united(setOf(gtid));
+    m_rules.seeCommit(server);
 }
 
 /// Without semi-sync a master takes with it what no other server has received.
@@ -48,6 +50,7 @@ QString MemoryLife::rest()
     constexpr Duration kRest = 1s, kSilence = 60s, kLongest = 90s;
     QStringList wrong;
     Mono since = kNever, mayPass = kNever, end = m_world.clock.now() + kLongest;
+    m_applied = m_acknowledged;
     const Mono longestJob = m_world.clock.now() + 5min;
     const auto isWell = [&] {
         if (m_peer && m_peer->real.backendSync.node().isLeader && !m_service->isKilled()) {
@@ -273,9 +276,8 @@ QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
         wrong << u"%1 are on %2 and not on its master %3, and Baton does not report; it says: %4"_s.arg(
             alone.toString(), host, seen.master, said);
     if (seen.follows(host)) {
-        const GtidSet unapplied = m_acknowledged.subtracted(server.executed);
-        const GtidSet missing = unapplied.subtracted(server.link.retrieved).united(unapplied.intersected(m_applied));
-        if (!missing.isEmpty())
+        if (const GtidSet missing = m_acknowledged.intersected(m_applied).subtracted(server.executed);
+            !missing.isEmpty())
             wrong << u"acknowledged transactions are missing on %1: %2"_s.arg(host, missing.toString());
         if (!server.link.usesGtid && !hasBlockers())
             wrong << u"%1 was left without GTID"_s.arg(host);

@@ -42,16 +42,19 @@ void RuleMonitor::seeServer(const MemoryServer &server)
         if (!m_masters.isEmpty())
             violations << u"Baton made %1 writable beside the master %2"_s.arg(host, *m_masters.cbegin());
         m_masters << host;
+        lastPromoted = host;
     }
-    const bool wasAwaiting = m_awaiting.remove(host);
-    if (isWritable && server.awaitsReplicas())
-        m_awaiting << host;
-    else if (isWritable && wasAwaiting && !hasRestarted && isProtected && isProtected(server.key))
-        violations << u"semi-sync went off on the writable %1, whose record says that it is protected"_s.arg(host);
     if (isWritable)
         m_writable << host;
     else
         m_writable.remove(host);
+}
+
+void RuleMonitor::seeCommit(const MemoryServer &server)
+{
+    if (server.awaitedReplicas() == 0 && isProtected && isProtected(server.key))
+        violations << u"a client of %1 got OK without semi-sync, although the record says that it is protected"_s.arg(
+            server.key.host);
 }
 
 void RuleMonitor::seeSource(const MemoryServer &server)

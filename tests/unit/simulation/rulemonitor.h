@@ -19,6 +19,8 @@ public:
 
     /// An event of a service that has not been killed.
     void see(const Event &event);
+    /// An application has got OK there.
+    void seeCommit(const MemoryServer &server);
     void seeHookStart(const MemorySite::HookRun &run);
 
     /// To be set after the command that switches it on, and cleared before the one that switches it off.
@@ -32,6 +34,7 @@ public:
     int promotionsOf(const QString &host) const { return m_counts.promotions.value(host); }
 
     QString markedServer;        ///< the operator has put it into downtime or maintenance
+    QString lastPromoted;        ///< by anybody
     QString promotedBySql;       ///< the last server that the DBA has made the master
     std::set<QString> strangers; ///< these names lead to servers that are not of the cluster
     bool recoversByHand = false;
@@ -62,8 +65,7 @@ private:
     QSet<QString> m_writable;
     QSet<QString> m_responding; ///< those of them that do not hang
     QHash<QString, QString> m_sources;
-    QSet<QString> m_awaiting; ///< writable, and their commits wait for a replica
-    QSet<QString> m_masters;  ///< made writable by Baton or from the start, and neither restarted nor hung since
+    QSet<QString> m_masters; ///< made writable by Baton or from the start, and neither restarted nor hung since
     Counts m_counts;
     QHash<qint64, Ordered> m_jobs;
 };
