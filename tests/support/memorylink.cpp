@@ -87,14 +87,14 @@ Answer MemoryLink::askWithin(const QString &statements, Duration patience)
     const Status connected = isGone() ? Status(gone) : open();
     const bool changes = connected.ok() && m_process.aroundChange && m_process.fleet.changesServer(statements);
     if (changes)
-        m_process.aroundChange(m_host);
+        m_process.aroundChange(m_host, statements, false);
     VirtualTime::pass(200us);
     if (!connected.ok() || isGone())
         return {{}, connected.ok() ? gone : connected.error()};
     const qint64 id = m_client.id();
     m_client.send(statements);
     if (changes) {
-        m_process.aroundChange(m_host);
+        m_process.aroundChange(m_host, statements, true);
         VirtualTime::pass({}); // the process may be suspended now
     }
     Answer answer = m_client.receive(patience);

@@ -7,12 +7,14 @@
 
 namespace baton::test {
 
+/// Called before a request that changes a server is sent, and again before its response is read.
+using AroundChange = std::function<void(const QString &host, const QString &request, bool isSent)>;
+
 /// One Baton process, as its connections see it.
 struct MemoryProcess {
     MemoryFleet &fleet;
     KilledFlag killed;
-    /// Called with the server's name before a request that changes it is sent, and again before the response is read.
-    std::function<void(const QString &host)> aroundChange;
+    AroundChange aroundChange; ///< may be empty
 };
 
 /// A Link to a server in memory: it finds the server by name or at its last address, checks its identity, and waits as its options say.

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/memoryservice.h"
 
-#include "tests/support/memorylink.h"
 #include "tests/support/pagecache.h"
 
 #include <future>

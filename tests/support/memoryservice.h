@@ -6,8 +6,8 @@
 #include "tests/support/bothflavors.h"
 #include "tests/support/eventlog.h"
 #include "tests/support/handclock.h"
-#include "tests/support/memoryfleet.h"
 #include "tests/support/memorygroup.h"
+#include "tests/support/memorylink.h"
 #include "tests/support/virtualtime.h"
 
 namespace baton::test {
@@ -24,7 +24,7 @@ struct MemoryWorld {
     int processes = 0;                      ///< services that were made
     /// Gives each new service its hooks, proxies and webhooks. Without it, there are none.
     std::function<void(Environment &, const KilledFlag &)> equip;
-    std::function<void(const QString &host)> aroundChange; ///< see MemoryProcess
+    AroundChange aroundChange;
 };
 
 /// The real Services on servers in memory and an SQLite backend, without the HTTP listener. With raft the node leads, and it ends a little

@@ -27,12 +27,17 @@ void MemoryLife::after(Duration time, const std::function<void()> &end)
 }
 
 /// Baton is about to send a request that changes that server, or to read its response.
-void MemoryLife::reachMoment(const QString &host)
+void MemoryLife::reachMoment(const QString &host, const QString &request, bool isSent)
 {
-    for (QStringList words : m_atMoments.values(++m_moment)) {
-        std::ranges::replace(words, u"target"_s, host);
-        if (m_service && m_world.hosts.contains(host))
-            (void)carryOut(words);
+    for (const Moment &kind : m_atMoments.isEmpty() || !m_world.hosts.contains(host) ? QList<Moment>() : moments()) {
+        if (!request.contains(kind.statement))
+            continue;
+        const QString moment = (isSent ? u"after "_s : u"before "_s) + kind.name;
+        for (QStringList words : m_atMoments.values(u"%1 %2"_s.arg(moment).arg(++m_moments[moment]))) {
+            std::ranges::replace(words, u"target"_s, host);
+            if (m_service)
+                (void)carryOut(words);
+        }
     }
 }
 

@@ -12,7 +12,8 @@ MemoryLife::MemoryLife(const LifeSetup &setup)
     , m_world(QStringList{u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s}.first(setup.servers), setup.flavor, setup.seed)
 {
     const int nodes = setup.nodes;
-    m_world.aroundChange = [this](const QString &host) { reachMoment(host); };
+    m_world.aroundChange = std::bind_front(&MemoryLife::reachMoment, this);
+    drawWeights();
     m_world.servers.onCommit([this](const MemoryServer &server, const QString &gtid) { noteCommit(server, gtid); });
     if (setup.with.contains(u"late"))
         m_world.servers.deliverLate(10s);
@@ -145,11 +146,11 @@ QString MemoryLife::live(const QString &act)
             return one && one->kind == Act::Kind::Fault;
         }))
         awaitReadiness();
-    m_moment = 0;
+    m_moments.clear();
     for (const QString &part : parts.mid(1)) {
         QStringList words = part.split(u' ');
-        if (words.first() == u"at") {
-            m_atMoments.insert(words.at(1).toInt(), words.mid(2));
+        if (words.first() == u"before" || words.first() == u"after") {
+            m_atMoments.insert(words.first(3).join(u' '), words.mid(3));
             continue;
         }
         if (!words.first().front().isDigit()) {

@@ -24,7 +24,7 @@ struct LifeSetup {
 /// (Baton is killed before its 37th statement). With raft another node leads then, and there is also `switch b & depose 5`: the leader loses
 /// its quorum at its 5th entry; with `doubt 5` the next leader has that entry all the same. Without raft, `switch b & backend 37` takes
 /// the backend away at that statement; with an even number, another process takes over when it returns.
-/// `switch b & at 7 cut target 14` is at a moment: 1 is before Baton's first request that changes a server, 2 before its response, and so on.
+/// `switch b & before change 2 cut target 14` cuts the link to a server just before Baton sends it the step's second CHANGE.
 class MemoryLife
 {
 public:
@@ -58,6 +58,14 @@ private:
         const char *group = nullptr; ///< see LifeSetup::with
     };
     static const QList<Act> &acts();
+    /// A kind of statement, at which a fault can begin.
+    struct Moment {
+        QString name;
+        int often;
+        QRegularExpression statement;
+    };
+    static const QList<Moment> &moments();
+    void drawWeights();
     QString drawAct(const Seen &seen, const std::function<bool(const Act &)> &fits);
     QString drawDisturbances(const Seen &seen);
     static const Act *actOf(const QString &name);
@@ -154,7 +162,7 @@ private:
 
     // Faults that end by themselves (memoryfaults.cpp).
     void after(Duration time, const std::function<void()> &end);
-    void reachMoment(const QString &host);
+    void reachMoment(const QString &host, const QString &request, bool isSent);
     QString reboot(const QString &server, const QString &seconds);
     QString cutPower(const QString &server, const QString &seconds);
     QString cutPowerOfSite(const QString &server, const QString &seconds);
@@ -224,8 +232,10 @@ private:
     QString m_nextHook = QStringLiteral("ok"); ///< see roll()
     QString m_drained;                         ///< the server that the operator has drained
     int m_steps = 0;
-    int m_moment = 0; ///< of the present step
-    QMultiMap<int, QStringList> m_atMoments;
+    QHash<QString, int> m_moments; ///< how often the present step has come to each, such as `before change`
+    QMultiMap<QString, QStringList> m_atMoments; ///< the acts that wait for one, such as `before change 2`
+    QList<int> m_weights;                        ///< of acts(), in this life
+    int m_disturbances = 0;                      ///< the weight of lasting faults beside an act
     int m_lastingFaults = 0;
     bool m_hasLastingFault = false; ///< the present step has had one
     std::list<std::thread> m_faultThreads;

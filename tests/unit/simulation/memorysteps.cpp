@@ -166,7 +166,7 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"long", 2, &Life::longStatement, follower, Lasting, "late"},
         {"power", 3, &Life::cutPower, running, Lasting, "power"},
         {"power", 2, &Life::cutPower, baton, Lasting, "power"},
-        {"power-site", 1, &Life::cutPowerOfSite, running, Lasting, "power"},
+        {"power-site", 2, &Life::cutPowerOfSite, running, Lasting, "power"},
         {"connections", 1, &Life::useUpConnections, running, Lasting, "refusals"},
         {"promote", 6, &Life::endOutageBySql, dba, Lasting, "dba"},
         {"sql-switch", 1, &Life::switchBySql, nextToMaster, Change, "dba"},
@@ -176,6 +176,35 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"retire", 1, &Life::retire, follower, Alone, "dba"},
     };
     return all;
+}
+
+const QList<MemoryLife::Moment> &MemoryLife::moments()
+{
+    static const QList<Moment> kAll{
+        {u"writable"_s, 5, QRegularExpression(u"read_only = (OFF|0)"_s)},
+        {u"change"_s, 4, QRegularExpression(u"CHANGE (MASTER|REPLICATION)"_s)},
+        {u"stop"_s, 3, QRegularExpression(u"STOP (SLAVE|REPLICA)"_s)},
+        {u"start"_s, 1, QRegularExpression(u"START (SLAVE|REPLICA)"_s)},
+        {u"reset"_s, 1, QRegularExpression(u"RESET (SLAVE|REPLICA)"_s)},
+        {u"read-only"_s, 1, QRegularExpression(u"read_only = (?!OFF|0)"_s)},
+        {u"semi-sync"_s, 2, QRegularExpression(uR"(SET GLOBAL rpl_semi_sync_\w+_enabled)"_s)},
+    };
+    return kAll;
+}
+
+/// Each life does without some acts, and has others far more often. That reaches rare combinations sooner than one mix for all.
+void MemoryLife::drawWeights()
+{
+    static const QStringList kAlways{u"switch"_s, u"kill"_s,   u"boot"_s, u"go-on"_s,     u"start"_s,
+                                     u"rejoin"_s, u"reboot"_s, u"lift"_s, u"resume-job"_s};
+    constexpr std::array kFactors{0, 0, 0, 1, 1, 4};
+    QRandomGenerator random(m_setup.seed ^ 0x5eedU);
+    for (const Act &act : acts()) {
+        const int factor = kFactors.at(random.bounded(int(kFactors.size())));
+        const bool isOn = act.group == nullptr || m_setup.with.contains(QLatin1StringView(act.group));
+        m_weights << (isOn ? act.often * std::max(factor, int(kAlways.contains(QLatin1StringView(act.name)))) : 0);
+    }
+    m_disturbances = 3 << random.bounded(4);
 }
 
 const MemoryLife::Act *MemoryLife::actOf(const QString &name)
@@ -197,25 +226,27 @@ bool MemoryLife::isPossible(const QString &act)
 QString MemoryLife::drawAct(const Seen &seen, const std::function<bool(const Act &)> &fits)
 {
     const auto oneOf = [this](const QStringList &all) { return all[m_random.bounded(int(all.size()))]; };
+    const auto weightOf = [this](const Act *act) { return m_weights.at(act - acts().constData()); };
     QList<std::pair<const Act *, QStringList>> possible;
     int sum = 0;
     for (const Act &act : acts()) {
-        const bool isOn = act.group == nullptr || m_setup.with.contains(QLatin1StringView(act.group));
-        const QStringList servers = isOn && fits(act) ? act.possible(*this, seen) : QStringList();
+        const QStringList servers = weightOf(&act) > 0 && fits(act) ? act.possible(*this, seen) : QStringList();
         if (servers.size() > int(act.kind == Act::Kind::Move)) {
             possible.append({&act, servers});
-            sum += act.often;
+            sum += weightOf(&act);
         }
     }
+    if (sum == 0)
+        return u"crash baton 1"_s;
     int at = m_random.bounded(sum);
     auto &[act, servers] =
-        *std::ranges::find_if(possible, [&at](const auto &one) { return (at -= one.first->often) < 0; });
+        *std::ranges::find_if(possible, [&](const auto &one) { return (at -= weightOf(one.first)) < 0; });
     QStringList words{QString::fromLatin1(act->name), oneOf(servers)};
     servers.removeAll(words.last());
     if (act->kind == Act::Kind::Move)
         words << oneOf(servers + QStringList{seen.master});
     if (act->kind == Act::Kind::Lasting) {
-        constexpr std::array kSeconds{1, 5, 12, 12, 35, 62}; // on both sides of Baton's time limits
+        constexpr std::array kSeconds{1, 1, 6, 12, 12, 12, 31, 61}; // on both sides of Baton's time limits
         words << QString::number(kSeconds.at(m_random.bounded(int(kSeconds.size()))) + m_random.bounded(6));
     }
     return words.join(u' ').trimmed();
@@ -225,13 +256,19 @@ QString MemoryLife::drawAct(const Seen &seen, const std::function<bool(const Act
 QString MemoryLife::drawDisturbances(const Seen &seen)
 {
     QString text;
-    const int moment = 1 + m_random.bounded(4 << m_random.bounded(4));
+    QStringList kinds;
+    for (const Moment &kind : moments())
+        kinds << QStringList(kind.often, kind.name);
+    const QString kind = kinds.at(m_random.bounded(int(kinds.size())));
+    const QString side = m_random.bounded(2) > 0 ? u"before"_s : u"after"_s;
+    const int number = kind == u"writable" ? 1 : 1 + m_random.bounded(1 + m_random.bounded(4));
+    const QString moment = u" & %1 %2 %3 "_s.arg(side, kind).arg(number);
     for (int count = 1 + m_random.bounded(2); count > 0; --count) {
         QStringList words = drawAct(seen, [](const Act &act) { return act.kind == Act::Kind::Lasting; }).split(u' ');
         const bool isAtMoment = m_random.bounded(4) > 0;
         if (isAtMoment && m_world.hosts.contains(words.at(1)) && m_random.bounded(3) > 0)
             words[1] = u"target"_s;
-        text += (isAtMoment ? u" & at %1 "_s.arg(moment) : u" & "_s) + words.join(u' ');
+        text += (isAtMoment ? moment : u" & "_s) + words.join(u' ');
     }
     return text;
 }
@@ -241,8 +278,10 @@ QString MemoryLife::draw()
     const Seen seen = look();
     const auto drawSecond = [&] { return drawAct(seen, [](const Act &one) { return one.kind != Act::Kind::Alone; }); };
     const QString act = drawAct(seen, [](const Act &) { return true; });
-    const int more = m_random.bounded(13);
+    const int more = m_random.bounded(8 + m_disturbances);
     const bool isAlone = actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Alone;
+    if (more >= 8 && actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Lasting)
+        return act + u" & "_s + drawAct(seen, [](const Act &one) { return one.kind == Act::Kind::Lasting; });
     if (more >= 8)
         return isAlone ? act : act + drawDisturbances(seen);
     if (actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Job && more > 3) {
