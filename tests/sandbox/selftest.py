@@ -16,6 +16,7 @@ from unittest import mock
 from . import grants, ports, shapes
 from harness import Baton, BatonError
 
+from .disk import CannotMount, Disk
 from .errors import SandboxError
 from .flavours import flavour
 from .flavours.base import IS_READ_ONLY
@@ -53,6 +54,23 @@ class Parts(unittest.TestCase):
         self.assertEqual(shapes.top_down("group", 5), [3, 4])
         for shape, count in (("star", 0), ("tree", 2), ("co-masters", 1), ("ring", 3), ("group", 2)):
             self.assertRaises(SandboxError, shapes.sources, shape, count)
+
+    def test_a_disk_without_power_keeps_only_what_was_synced(self):
+        directory = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "disk"
+        directory.mkdir()
+        (directory / "earlier").write_text("kept")
+        try:
+            disk = self.enterContext(Disk(directory))
+        except CannotMount as error:
+            self.skipTest(str(error))
+        for text in ("first", "second"):
+            with open(directory / "file", "a", encoding="ascii") as file:
+                print(text, file=file, flush=True)
+                os.fsync(file.fileno())
+                print("not synced", file=file)
+            disk.cut_power()
+            disk.restore_power()
+        self.assertEqual({path.name: path.read_text() for path in directory.iterdir()}, {"earlier": "kept", "file": "first\nsecond\n"})
 
     def test_ports_are_claimed_once(self):
         with tempfile.TemporaryDirectory() as folder:
