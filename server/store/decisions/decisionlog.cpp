@@ -136,17 +136,12 @@ Result<Outcome> applyOnce(Database &database, const Decision &decision)
     return outcome;
 }
 
-/// A power failure can undo SQLite's newest transactions. That must not happen to a server's record, since Baton acts on it at once.
-static Status transactionFor(const Decision &decision, Database &database, const std::function<Status()> &body)
+/// A failover would wait for these syncs, and the record of its first step syncs them anyway.
+static Sync syncOf(DecisionKind kind)
 {
-    if (database.engine() != Engine::Sqlite || !decision.body.contains(u"expected"))
-        return database.transaction(body);
-    static std::mutex mutex;
-    const std::lock_guard lock(mutex);
-    BATON_CHECK(database.write(QStringLiteral("pragma synchronous = FULL")));
-    const Status done = database.transaction(body);
-    (void)database.write(QStringLiteral("pragma synchronous = NORMAL"));
-    return done;
+    using enum DecisionKind;
+    const bool isLater = kind == RegisterFailureDetection || kind == WriteRecovery || kind == WriteRecoveryStep;
+    return isLater ? Sync::Later : Sync::AtCommit;
 }
 
 Outcome StoreDecisionLog::submit(const Decision &decision)
@@ -162,13 +157,14 @@ Outcome StoreDecisionLog::submit(const Decision &decision)
     }
     Outcome outcome;
     bool isWritten = false; // all but the end of the transaction, whose answer may be lost
-    const Status done = transactionFor(decision, m_database, [&]() -> Status {
+    const auto apply = [&]() -> Status {
         isWritten = false;
         BATON_TRY(now, applyOnce(m_database, decision));
         outcome = now;
         isWritten = true;
         return Done{};
-    });
+    };
+    const Status done = m_database.transaction(apply, syncOf(decision.kind));
     if (done.ok())
         return outcome;
     const Error error = done.error().within(toString(decision.kind));

@@ -11,7 +11,7 @@ Status AnalysisTable::note(const InstanceKey &key, const QString &code, Wall at)
 {
     m_database.count(Counter::AnalysisWriteAttempt);
     bool changed = false;
-    const Status done = m_database.transaction([&]() -> Status {
+    const auto store = [&]() -> Status {
         changed = false;
         BATON_TRY(
             updated,
@@ -33,7 +33,8 @@ Status AnalysisTable::note(const InstanceKey &key, const QString &code, Wall at)
                                      {key.host, key.port, sqlTimeNotNull(at), code}));
         changed = true;
         return Done{};
-    });
+    };
+    const Status done = m_database.transaction(store, Sync::Later);
     if (done.ok() && changed)
         m_database.count(Counter::AnalysisWrite);
     return done;

@@ -21,9 +21,10 @@ public:
     virtual ~PlanLog() = default;
     /// The next revision, after a checkpoint; the former becomes Superseded.
     virtual Status replacePlan(const QString &uid, const Plan &plan, Wall at) = 0;
-    /// Recorded before the step is carried out; again when it is carried out again.
+    /// Recorded before the step is carried out; again when it is carried out again. If the step changes anything but the backend, this
+    /// record and all earlier ones survive a power failure.
     virtual Status beginStep(const StepRecord &step) = 0;
-    /// Recorded after it; NotFound when it never began. With raft it does not wait: without this record, the step counts as interrupted.
+    /// Recorded after it; NotFound when it never began. It waits for neither a disk nor a quorum: without this record, the step counts as interrupted.
     virtual Status endStep(const StepRecord &step) = 0;
     /// Records that this process still runs the plan. Forbidden when another one has taken it over; Storage when that is not known.
     virtual Status stillOurs(const QString &uid) = 0;

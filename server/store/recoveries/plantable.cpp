@@ -93,6 +93,14 @@ Status goOnAfter(ReplicatedLog &log, const StoreCommand &record)
     return statusOf(log.commitWhileLeading(record), ErrorCode::Forbidden);
 }
 
+/// Whether the step is about to change something other than the backend. A step on a server first records the state that it found.
+bool actsOutside(const StepRecord &record)
+{
+    using enum StepKind;
+    const StepKind kind = record.step.kind;
+    return !record.prior.isEmpty() || kind == RunHooks || kind == HoldTraffic || kind == ReleaseTraffic;
+}
+
 /// A master that is replaced during a rebuild rejoins at once, because commits may wait for it, and a copy can take hours. The server that
 /// is being rebuilt has no replicas, so no replication loop can result.
 bool isRejoinBesideRebuilds(const Plan &plan, const QList<Plan> &open)
@@ -153,19 +161,20 @@ Status PlanTable::renew(const QString &uid)
     return renewed.rows > 0 ? Status(Done{}) : Status(taken(uid));
 }
 
-Status PlanTable::recorded(const QString &uid, const std::function<Status()> &body)
+Status PlanTable::recorded(const QString &uid, Sync sync, const std::function<Status()> &body)
 {
-    return m_database.transaction([&]() -> Status {
+    const auto renewAndStore = [&]() -> Status {
         BATON_CHECK(renew(uid));
         return body();
-    });
+    };
+    return m_database.transaction(renewAndStore, sync);
 }
 
 Status PlanTable::stillOurs(const QString &uid)
 {
     if (ReplicatedLog *log = m_database.log())
         return goOnAfter(*log, storeCommand(StoreOperation::RenewPlan, m_owner, uid));
-    const Status renewed = recorded(uid, [] { return Status(Done{}); });
+    const Status renewed = recorded(uid, Sync::Later, [] { return Status(Done{}); });
     if (renewed.ok() || renewed.error().code != ErrorCode::Storage || !m_owner)
         return renewed;
     // A backend that cannot be written, because it is full or read-only, may still be read.
@@ -332,7 +341,7 @@ Status PlanTable::replacePlan(const QString &uid, const Plan &plan, Wall at)
 {
     if (ReplicatedLog *log = m_database.log())
         return goOnAfter(*log, storeCommand(StoreOperation::ReplacePlan, m_owner, uid, plan, at));
-    return recorded(uid, [&]() -> Status {
+    return recorded(uid, Sync::Later, [&]() -> Status {
         BATON_TRY(revision, newestRevision(m_database, uid));
         if (revision == 0)
             return noPlan(uid);
@@ -441,7 +450,7 @@ Status PlanTable::beginStep(const StepRecord &record)
 {
     if (ReplicatedLog *log = m_database.log())
         return goOnAfter(*log, storeCommand(StoreOperation::BeginStep, m_owner, record));
-    return recorded(record.recoveryUid, [&]() -> Status {
+    return recorded(record.recoveryUid, actsOutside(record) ? Sync::Shared : Sync::Later, [&]() -> Status {
         BATON_TRY(revision, newestRevision(m_database, record.recoveryUid));
         BATON_CHECK(
             m_database.write(m_database.upsertSql(QStringLiteral("baton_step"), kStepKeys, kStepKeys + kStepValues),
@@ -458,7 +467,7 @@ Status PlanTable::endStep(const StepRecord &record)
     if (ReplicatedLog *log = m_database.log())
         return log->append(storeCommand(StoreOperation::EndStep, m_owner, record));
     // A step of an earlier revision may end after its plan was replaced: a checkpoint does.
-    return recorded(record.recoveryUid, [&]() -> Status {
+    return recorded(record.recoveryUid, Sync::Later, [&]() -> Status {
         qint64 seq = 0;
         BATON_TRY(
             begun,

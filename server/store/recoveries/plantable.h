@@ -131,7 +131,7 @@ public:
     Status freeServicesPlans();
 
 private:
-    Status recorded(const QString &uid, const std::function<Status()> &body);
+    Status recorded(const QString &uid, Sync sync, const std::function<Status()> &body);
     Status renew(const QString &uid);
     Status own(const QString &uid);
     Status refuseHeld(const QString &uid, const QList<InstanceKey> &servers);

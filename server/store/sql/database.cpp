@@ -142,9 +142,44 @@ Status Database::writeEach(const QString &sql, const QList<Binds> &rows)
     return Done{};
 }
 
-Status Database::transaction(const std::function<Status()> &body)
+Status Database::transaction(const std::function<Status()> &body, Sync sync)
 {
-    return within(Begin::Write, body);
+    if (m_engine != Engine::Sqlite || sync == Sync::Later || isMyTransaction())
+        return within(Begin::Write, body);
+    return sync == Sync::Shared ? syncedTogether(body) : syncedAtCommit(body);
+}
+
+Status Database::syncedAtCommit(const std::function<Status()> &body)
+{
+    const std::lock_guard lock(m_writer.mutex);
+    BATON_CHECK(write(QStringLiteral("pragma synchronous = FULL")));
+    const Status done = within(Begin::Write, body);
+    (void)write(QStringLiteral("pragma synchronous = NORMAL"));
+    return done;
+}
+
+/// The steps of a stage begin at the same time. With a sync for each, a failover would take longer with every replica.
+Status Database::syncedTogether(const std::function<Status()> &body)
+{
+    ++m_sharers;
+    std::unique_lock lock(m_writer.mutex);
+    Status done = within(Begin::Write, body);
+    if (--m_sharers == 0)
+        m_sharersDone.notify_all();
+    if (!done.ok())
+        return done;
+    const quint64 before = m_sharedSyncs;
+    m_sharersDone.wait(lock, [&] { return m_sharers == 0 || m_sharedSyncs != before; });
+    if (m_sharedSyncs != before)
+        return Done{};
+    // SQLite syncs only a transaction that changes something.
+    const auto change = [this]() -> Status {
+        BATON_CHECK(write(QStringLiteral("update baton_order set turn = turn + 1 where anchor = 1")));
+        return Done{};
+    };
+    BATON_CHECK(syncedAtCommit(change));
+    ++m_sharedSyncs;
+    return Done{};
 }
 
 Status Database::batch(const std::function<Status()> &body)
@@ -159,7 +194,7 @@ Status Database::snapshot(const std::function<Status()> &body)
 
 Status Database::replay(const std::function<Status()> &body)
 {
-    return transaction([&] {
+    return within(Begin::Write, [&] {
         m_replay = Replay{};
         const Status done = body();
         m_replay.reset();

@@ -13,6 +13,7 @@
 #include <QString>
 #include <QStringList>
 #include <atomic>
+#include <condition_variable>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -22,6 +23,14 @@
 namespace baton {
 
 class ReplicatedLog;
+
+/// When SQLite syncs a transaction to disk, and with it all earlier ones. Until then a power failure can undo it; the end of the process
+/// cannot. A MySQL backend goes by its own settings.
+enum class Sync {
+    AtCommit, ///< before anybody can read it
+    Shared,   ///< before the call returns, with one sync for all callers of that moment; only the caller may act on it
+    Later,    ///< for observations, and for what a synced transaction follows before Baton acts
+};
 
 /// The backend: an SQLite file, or a MySQL or MariaDB server. Any thread may call that may wait for a disk; each connection serves
 /// one at a time. SQLite has one connection, MySQL two: one for writers and transactions, one for reads outside of them. Every
@@ -45,6 +54,7 @@ public:
 
     /// Calls `row` for each row; the number of rows. Placeholders are `?`.
     Result<int> read(const QString &sql, const Binds &binds, const RowReader &row);
+    /// Outside a transaction it counts as Sync::Later.
     Result<Written> write(const QString &sql, const Binds &binds = {});
     /// For CREATE TABLE, and ALTER TABLE while others use the table. On MySQL such a statement waits for every transaction that has
     /// read the table, and all later statements on the table wait behind it. So it waits for a second only, and lets them go on
@@ -53,10 +63,10 @@ public:
     /// The same statement once per element; stops at the first error (wrap it in a transaction).
     Status writeEach(const QString &sql, const QList<Binds> &rows);
     /// Runs `body` while no other transaction writes, on any node; commits when it returns success, rolls back otherwise. A
-    /// transaction inside a transaction of the same thread joins it. On MySQL `body` runs again, a few times at most, when a
-    /// deadlock or a Galera node took the transaction back: so it sets its results, and does not add to them.
-    Status transaction(const std::function<Status()> &body);
-    /// All or nothing, without keeping other writers out: for observations. Otherwise as transaction().
+    /// transaction inside a transaction of the same thread joins it, and is synced with it. On MySQL `body` runs again, a few times at
+    /// most, when a deadlock or a Galera node took the transaction back: so it sets its results, and does not add to them.
+    Status transaction(const std::function<Status()> &body, Sync sync = Sync::AtCommit);
+    /// All or nothing, without keeping other writers out: for observations. Otherwise as transaction() with Sync::Later.
     Status batch(const std::function<Status()> &body);
     /// Runs `body`, which only reads, on one state of the backend: does not wait for writers.
     Status snapshot(const std::function<Status()> &body);
@@ -71,7 +81,7 @@ public:
     bool isReplicated() const { return m_log != nullptr; }
     /// Where the calling thread has to commit a change of those tables; null when it writes them itself.
     ReplicatedLog *log() const { return isReplaying() ? nullptr : m_log; }
-    /// A transaction that runs an entry of the log. Not within another one.
+    /// A transaction that runs an entry of the log. Not within another one. It is not synced, because the log can repeat it.
     Status replay(const std::function<Status()> &body);
     /// The same, rolled back at its end; the number of rows that it would change.
     Result<int> rehearse(const std::function<Status()> &body);
@@ -129,6 +139,8 @@ private:
     Database(Engine engine, const QString &name);
     bool isReplaying() const { return isMyTransaction() && m_replay; }
     Status within(Begin how, const std::function<Status()> &body);
+    Status syncedAtCommit(const std::function<Status()> &body);
+    Status syncedTogether(const std::function<Status()> &body);
     Status attempt(Begin how, const std::function<Status()> &body);
     bool isMyTransaction() const { return m_transactionThread == std::this_thread::get_id(); }
     Slot &readingSlot() { return m_reader.connection && !isMyTransaction() ? m_reader : m_writer; }
@@ -147,6 +159,9 @@ private:
     int m_lockSeconds = 30;         ///< how long alone() waits for others on MySQL
     int m_transactions = 0;         ///< under m_writer's mutex
     std::optional<Error> m_doom;    ///< under m_writer's mutex
+    std::atomic<int> m_sharers = 0; ///< callers with Sync::Shared that have yet to commit
+    quint64 m_sharedSyncs = 0;      ///< under m_writer's mutex
+    std::condition_variable_any m_sharersDone;
 };
 
 } // namespace baton

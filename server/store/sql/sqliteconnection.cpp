@@ -160,7 +160,7 @@ Status SqliteConnection::open()
         return failure(QStringLiteral("opening"), m_database->lastError());
     if (m_onlyReads) // a connection that is opened read-only would leave its -wal and -shm files behind
         return executePatiently(QStringLiteral("pragma query_only = 1"));
-    // WAL with NORMAL keeps every committed transaction when the process is killed; only a power cut may lose the newest.
+    // WAL with NORMAL keeps every committed transaction when the process is killed. For a power failure, see Sync.
     for (const auto *pragma : {u"pragma journal_mode = WAL", u"pragma synchronous = NORMAL",
                                u"pragma temp_store = MEMORY", u"pragma cache_size = -8192"})
         BATON_CHECK(executePatiently(QString::fromUtf16(pragma)));

@@ -15,14 +15,15 @@ Status CoordinatesTable::record(const QList<ServerPtr> &servers, Wall now)
         rows.append({server->key().host, server->key().port, sqlTimeNotNull(now), sqlText(binlog.file), binlog.position,
                      sqlText(relay.file), relay.position, sqlTimeNotNull(server->observation.lastSeenWall)});
     }
-    return m_database.transaction([&] {
+    const auto store = [&] {
         return m_database.writeEach(
             QStringLiteral(
                 "insert into database_instance_coordinates_history (hostname, port, recorded_timestamp, "
                 "binary_log_file, binary_log_pos, relay_log_file, relay_log_pos, last_seen) values (?, ?, ?, ?, "
                 "?, ?, ?, ?)"),
             rows);
-    });
+    };
+    return m_database.transaction(store, Sync::Later);
 }
 
 Result<Wall> CoordinatesTable::stoodSince(const InstanceKey &server, const Coordinates &relay)
@@ -55,13 +56,14 @@ Status CoordinatesTable::replaceStuck(const QList<Stuck> &all)
     for (const Stuck &one : all)
         rows.append(
             {one.key.host, one.key.port, sqlText(one.binlog.file), one.binlog.position, sqlTimeNotNull(one.firstSeen)});
-    return m_database.transaction([&]() -> Status {
+    const auto store = [&]() -> Status {
         BATON_CHECK(m_database.write(QStringLiteral("delete from database_instance_stale_binlog_coordinates")));
         return m_database.writeEach(
             QStringLiteral("insert into database_instance_stale_binlog_coordinates (hostname, port, binary_log_file, "
                            "binary_log_pos, first_seen) values (?, ?, ?, ?, ?)"),
             rows);
-    });
+    };
+    return m_database.transaction(store, Sync::Later);
 }
 
 Result<QList<CoordinatesTable::Stuck>> CoordinatesTable::stuck()

@@ -60,10 +60,11 @@ Status NameTable::saveResolves(const QList<ResolvedName> &names)
     const QString history = m_database.upsertSql(
         kResolveHistory, {QStringLiteral("resolved_hostname")},
         {QStringLiteral("resolved_hostname"), QStringLiteral("hostname"), QStringLiteral("resolved_timestamp")});
-    return m_database.transaction([&]() -> Status {
+    const auto store = [&]() -> Status {
         BATON_CHECK(m_database.writeEach(resolve, rows));
         return m_database.writeEach(history, changed);
-    });
+    };
+    return m_database.transaction(store, Sync::Later);
 }
 
 Status NameTable::clearResolves()
@@ -74,7 +75,7 @@ Status NameTable::clearResolves()
 
 Status NameTable::expireResolves(Wall before)
 {
-    return m_database.transaction([&]() -> Status {
+    const auto store = [&]() -> Status {
         BATON_CHECK(m_database.write(QStringLiteral("delete from hostname_resolve where resolved_timestamp < ?"),
                                      {sqlTimeNotNull(before)}));
         BATON_TRY(names, resolves());
@@ -89,7 +90,8 @@ Status NameTable::expireResolves(Wall before)
                 recursive.append({name.host});
         }
         return m_database.writeEach(QStringLiteral("delete from hostname_resolve where hostname = ?"), recursive);
-    });
+    };
+    return m_database.transaction(store, Sync::Later);
 }
 
 Result<QList<VirtualName>> NameTable::virtualNames()

@@ -77,11 +77,12 @@ Result<QList<Node>> NodeTable::available(Wall now)
 Result<bool> NodeTable::attemptElection(const QString &host, const QString &token, Wall now)
 {
     bool isElected = false;
-    const Status done = m_database.transaction([&]() -> Status {
+    const auto store = [&]() -> Status {
         BATON_TRY(elected, elect(host, token, now));
         isElected = elected;
         return Done{};
-    });
+    };
+    const Status done = m_database.transaction(store, Sync::Later);
     return done.ok() ? Result<bool>(isElected) : done.error();
 }
 

@@ -30,7 +30,7 @@ Result<int> TopologyHistory::snapshot(Wall now)
                                  QStringLiteral("cluster_name"),
                                  QStringLiteral("version")};
     QList<Binds> rows;
-    const Status copied = m_database.transaction([&]() -> Status {
+    const auto store = [&]() -> Status {
         BATON_CHECK(m_database.read(
             QStringLiteral("select hostname, port, master_host, master_port, cluster_name, version from "
                            "database_instance"),
@@ -40,7 +40,8 @@ Result<int> TopologyHistory::snapshot(Wall now)
             }));
         return m_database.writeEach(
             m_database.insertIgnoreSql(QStringLiteral("database_instance_topology_history"), columns), rows);
-    });
+    };
+    const Status copied = m_database.transaction(store, Sync::Later);
     if (!copied.ok())
         return copied.error();
     return int(rows.size());

@@ -26,6 +26,7 @@ baton_add_test(unit/store
     tst_topologyhistory.cpp
     tst_writebehind.cpp
     tst_serverrecordtable.cpp
-  ALONE tst_backup.cpp tst_recordkinds.cpp tst_recoverytable.cpp tst_replicatedstore.cpp tst_storedecisionlog.cpp tst_serverrecordtable.cpp
+    tst_syncing.cpp
+  ALONE tst_syncing.cpp tst_backup.cpp tst_recordkinds.cpp tst_recoverytable.cpp tst_replicatedstore.cpp tst_storedecisionlog.cpp tst_serverrecordtable.cpp
   LINK baton_store)
 target_compile_definitions(tst_unit_store PRIVATE BATON_TEST_DATA="tests/data")

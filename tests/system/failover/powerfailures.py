@@ -1,0 +1,91 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Hosts lose power, and with it what they have not synced. Needs root."""
+
+import concurrent.futures
+import contextlib
+import os
+import pathlib
+import unittest
+
+from harness import ApiError, BatonError
+from sandbox import process
+from sandbox.disk import CannotMount, Disk
+from sandbox.node import Node
+from sandbox.writer import now
+
+from .. import servers
+from . import policies
+
+
+@unittest.skipIf(os.getuid() != 0, "mounting a disk needs root")
+class OnDisks(policies.Managed):
+    flavors = ("mariadb", "mariadb118", "mysql84")
+
+    def disk(self, directory: pathlib.Path) -> Disk:
+        try:
+            return self.enterContext(Disk(directory))
+        except CannotMount as error:
+            raise unittest.SkipTest(str(error)) from error
+
+    def put_on_disk(self, node: Node) -> Disk:
+        node.fault("stop")
+        disk = self.disk(node.data)
+        self.addCleanup(node.end)
+        node.fault("start")
+        return disk
+
+    @staticmethod
+    def cut_power(node: Node, disk: Disk) -> None:
+        node.fault("hang")
+        disk.cut_power()
+        node.fault("kill9")
+        disk.restore_power()
+
+    def request(self, verb: str, server: str, destination: str) -> None:
+        self.baton.api(f"{verb}/{self.baton.address(server)}/{self.baton.address(destination)}".replace(":", "/"), timeout=60)
+
+    def begin_request(self, *words: str) -> concurrent.futures.Future:
+        """For one that is going to fail."""
+        def ask() -> None:
+            with contextlib.suppress(ApiError, BatonError):
+                self.request(*words)
+        return self.enterContext(concurrent.futures.ThreadPoolExecutor(1)).submit(ask)
+
+    def assert_protected(self, master: str) -> None:
+        self.assertEqual(self.settled(60).name, master)
+        self.await_set(master, *(node.name for node in self.sb.nodes if node.name != master), seconds=60)
+
+
+class BatonLosesPower(OnDisks):
+    same_everywhere = True
+
+    def begin(self, **overrides) -> None:
+        self.own_disk = self.disk(self.baton.folder / "disk")
+        self.addCleanup(self.baton.kill9)
+        self.baton.store = self.own_disk.directory / "baton.sqlite"
+        super().begin(SQLite3DataFile=str(self.baton.store), **overrides)
+
+    def lose_power(self) -> None:
+        self.baton.suspend()
+        self.own_disk.cut_power()
+        self.baton.kill9()
+        self.own_disk.restore_power()
+
+    def test_a_promotion_is_recorded_and_finished(self):
+        new = self.sb.node("n2")
+        with self.sb.writer(rate=50) as writer, servers.root_session(new) as session:
+            self.begin_request("graceful-master-takeover-auto", "n1", "n2")
+            process.wait_until(lambda: session("SELECT 1 FROM DUAL WHERE NOT @@read_only"), process.HANG_LIMIT, "no promotion", 0.0005)
+            self.lose_power()
+            self.assertEqual(self.store("SELECT COUNT(*) FROM baton_step WHERE kind = 'set-writeable'"), [(1,)])
+            self.baton.start()
+            self.assert_protected("n2")
+            writer.await_ack(now(), 30)
+        self.assert_has_all(writer, new)
+
+    def test_a_decision_survives(self):
+        self.baton.api("disable-global-recoveries")
+        self.lose_power()
+        self.assertEqual(self.store("SELECT COUNT(*) FROM global_recovery_disable"), [(1,)])
+        self.baton.start()
