@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/ha/raftfolder.h"
 
+#include "server/core/syncedfile.h"
 #include "server/ha/raftgreeting.h"
 #include "server/ha/raftsegments.h"
 
@@ -9,7 +10,6 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QRandomGenerator>
-#include <QSaveFile>
 #include <sys/file.h>
 #include <sys/statvfs.h>
 
@@ -146,7 +146,7 @@ Status RaftFolder::prepareToReplace(quint64 group)
 Status RaftFolder::reset()
 {
     // First, so that an interruption leaves no id with a part of its log.
-    if (!QFile::remove(m_path + kIdentityFile))
+    if (!QFile::remove(m_path + kIdentityFile) || !syncNameOf(m_path + kIdentityFile).ok())
         return unusable(m_path, u"cannot be emptied; make it writable for the user that runs Baton"_s);
     m_group = 0;
     m_replaces.clear();
@@ -160,9 +160,9 @@ Status RaftFolder::writeIdentity()
     const QJsonObject json{{u"format"_s, kFolderFormat},           {u"id"_s, QString::number(m_id)},
                            {u"group"_s, QString::number(m_group)}, {u"founds"_s, m_group == 0},
                            {u"replaces"_s, idsToJson(m_replaces)}, {u"replacedBy"_s, m_replacedBy}};
-    QSaveFile file(m_path + kIdentityFile);
-    if (!file.open(QIODevice::WriteOnly) || file.write(QJsonDocument(json).toJson()) < 0 || !file.commit())
-        return unusable(file.fileName(), u"cannot be written: "_s + file.errorString());
+    const QString file = m_path + kIdentityFile;
+    if (const Status written = writeSynced(file, QJsonDocument(json).toJson()); !written.ok())
+        return unusable(file, u"cannot be written: "_s + written.error().message);
     return Done{};
 }
 

@@ -5,12 +5,12 @@
 #include "model/readiness/readiness.h"
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
+#include "server/core/syncedfile.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/writes/endwriting.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QSaveFile>
 
 namespace baton {
 
@@ -172,15 +172,15 @@ Attempts::End IsolationFence::save()
             masters << closed.master;
         m_isSaved = true;
     }
-    QSaveFile file(m_parts.file);
-    if (file.open(QIODevice::WriteOnly)
-        && file.write(QJsonDocument(QJsonObject{{u"masters"_s, toJson(masters)}}).toJson()) >= 0 && file.commit())
+    const Status saved =
+        writeSynced(m_parts.file, QJsonDocument(QJsonObject{{u"masters"_s, toJson(masters)}}).toJson());
+    if (saved.ok())
         return {};
     const std::lock_guard lock(m_mutex);
     m_isSaved = false;
     return {10s,
             u"RaftDataDir: %1 cannot be written: %2. After a restart of this node, masters that it has made read-only "
-            "need set-writeable."_s.arg(m_parts.file, file.errorString())};
+            "need set-writeable."_s.arg(m_parts.file, saved.error().message)};
 }
 
 void IsolationFence::reopenUnreplaced(const FleetSnapshot &fleet, const RaftStatus &raft)

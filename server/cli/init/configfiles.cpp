@@ -3,6 +3,7 @@
 #include "server/cli/init/configfiles.h"
 
 #include "server/config/reading/textfile.h"
+#include "server/core/syncedfile.h"
 
 #include <QDir>
 #include <QTemporaryFile>
@@ -52,7 +53,7 @@ Status writeWhole(const QString &path, const QByteArray &content, const FileAcce
         && ::fchown(file.handle(), access.owner, access.group) == 0 && ::fchmod(file.handle(), access.mode) == 0
         && ::fsync(file.handle()) == 0
         && publish(QFile::encodeName(file.fileName()).constData(), QFile::encodeName(path).constData()) == 0)
-        return Done{};
+        return syncNameOf(path);
     const QString cause = qt_error_string(errno);
     return Error{ErrorCode::Storage, u"Cannot write %1: %2. Fix that, and run baton init again."_s.arg(path, cause)};
 }

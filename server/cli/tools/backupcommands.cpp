@@ -4,6 +4,7 @@
 
 #include "server/cli/commands/storedfleet.h"
 #include "server/config/settings.h"
+#include "server/core/syncedfile.h"
 #include "server/ha/raftfolder.h"
 #include "server/store/backup.h"
 #include "server/store/schema/schema.h"
@@ -35,6 +36,7 @@ Status backUpTo(const QString &path, const Settings &settings, Wall now, QTextSt
     if (!file.rename(path))
         return Error{ErrorCode::Storage, u"it cannot be written: "_s + file.errorString()};
     file.setAutoRemove(false);
+    BATON_CHECK(syncNameOf(path));
     out << u"Wrote %1 servers and %2 records from %3 to %4.\n"_s.arg(
         QString::number(summary.servers), QString::number(summary.records), database->name(), path);
     return Done{};

@@ -4,6 +4,7 @@
 
 #include "model/gtid/divergence.h"
 #include "model/gtid/savedtransactions.h"
+#include "server/core/syncedfile.h"
 #include "server/mysql/dialect.h"
 #include "server/mysql/logs/errantlogs.h"
 #include "server/steps/rebuild/binlogprogram.h"
@@ -220,8 +221,8 @@ Result<SavedTransactions> saveTransactions(ServerJobs &jobs, const InstanceKey &
         BATON_TRY(count, appendFromMariaDb(jobs.lineTo(server), run, sequence, file));
         saved.count += count;
     }
-    if (!file.commit())
-        return cannotSave(u"cannot write %1: %2"_s.arg(file.fileName(), file.errorString()));
+    if (const Status synced = commitSynced(file); !synced.ok())
+        return cannotSave(u"cannot write %1: %2"_s.arg(file.fileName(), synced.error().message));
     return saved;
 }
 

@@ -3,6 +3,7 @@
 #include "server/store/raft/replicatedstore.h"
 
 #include "server/core/log.h"
+#include "server/core/syncedfile.h"
 #include "server/store/decisions/decisionhandlers.h"
 #include "server/store/raft/storecommands.h"
 #include "server/store/raft/storeimage.h"
@@ -13,7 +14,6 @@
 #include <QCryptographicHash>
 #include <QDateTime>
 #include <QJsonDocument>
-#include <QSaveFile>
 
 namespace baton {
 namespace {
@@ -168,14 +168,13 @@ Status ReplicatedStore::saveAside(const QJsonObject &replacement)
     BATON_TRY(own, imageOf(m_database));
     if (rows == 0 || own == replacement)
         return Done{};
-    QSaveFile file(
-        u"%1/replaced-%2.json"_s.arg(m_folder, QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd-HHmmss")));
-    if (!file.open(QIODevice::WriteOnly) || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
-        || file.write(QJsonDocument(own).toJson()) < 0 || !file.commit())
-        return Error{ErrorCode::Storage, u"%1 cannot be written: %2"_s.arg(file.fileName(), file.errorString())};
+    const QString file =
+        u"%1/replaced-%2.json"_s.arg(m_folder, QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd-HHmmss"));
+    if (const Status written = writeSynced(file, QJsonDocument(own).toJson()); !written.ok())
+        return Error{ErrorCode::Storage, u"%1 cannot be written: %2"_s.arg(file, written.error().message)};
     logWarning(
         u"The raft group's downtimes, tags, rules and history replace those in %1. What it held is saved in %2."_s.arg(
-            m_database.name(), file.fileName()));
+            m_database.name(), file));
     return Done{};
 }
 
