@@ -54,4 +54,17 @@ std::optional<Divergence> divergenceFrom(const QList<ServerPtr> &others, const I
     return Divergence{alone.count(), alone.toString()};
 }
 
+bool hasCommittedSince(const Instance &server, const QString &gtids)
+{
+    if (!server.version.isMariaDb()) {
+        const GtidSet own = GtidSet::parse(server.gtidExecuted).valueOr({}).onlyUuid(server.serverUuid);
+        return !own.subtracted(GtidSet::parse(gtids).valueOr({})).isEmpty();
+    }
+    const auto before = MariaDbGtidPosition::parse(gtids).valueOr({}).domains();
+    const auto now = MariaDbGtidPosition::parse(server.gtidExecuted).valueOr({}).domains();
+    return std::any_of(now.keyValueBegin(), now.keyValueEnd(), [&](const auto &one) {
+        return one.second.serverId == server.serverId && one.second.sequence > before.value(one.first).sequence;
+    });
+}
+
 } // namespace baton

@@ -21,4 +21,7 @@ MariaDbBinlogState loggedOrApplied(const Instance &server);
 /// The transactions that `server` has and none of `others` has; std::nullopt when their GTIDs do not tell.
 std::optional<Divergence> divergenceFrom(const QList<ServerPtr> &others, const Instance &server);
 
+/// Whether the server has written transactions of its own that are not in `gtids`, an earlier Instance::gtidExecuted.
+bool hasCommittedSince(const Instance &server, const QString &gtids);
+
 } // namespace baton

@@ -1,5 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/masterchange.h"
+#include "model/gtid/divergence.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/singlemaster.h"
 #include "server/core/log.h"
@@ -68,35 +71,108 @@ bool promotesSuccessor(const Plan &plan)
     });
 }
 
-/// Whether to finish a plan or to roll it back, and whom to ask on the way. The record alone does not tell: the former process may have
-/// rolled back without recording it, and a backend may have lost its last writes. A raft log has not (`isRecordComplete`).
-bool decideToFinish(ServerJobs &jobs, UnfinishedPlan &left, bool isRecordComplete)
+/// What the candidate had before the plan could promote it: as its newest step found it, or else as the old master was last seen.
+std::optional<QString> gtidsBeforePromotion(const UnfinishedPlan &left, const FleetSnapshot &fleet)
+{
+    for (auto record = left.steps.crbegin(); record != left.steps.crend(); ++record) {
+        if (record->step.target == left.plan.successor && record->prior.contains(u"gtids"))
+            return record->prior[u"gtids"].toString();
+    }
+    const ServerPtr master = fleet.find(left.plan.oldMaster);
+    return master && master->everSeen ? std::optional(master->instance.gtidExecuted) : std::nullopt;
+}
+
+/// Whether the candidate gets nothing more from the old master. In a switchover without a policy, its threads run until after the promotion.
+bool hasLeftOldMaster(ServerJobs &jobs, const Plan &plan, const Instance &candidate)
+{
+    const Replication &link = candidate.replication;
+    const bool isStopped = link.sqlThread == ThreadState::Stopped && link.ioThread == ThreadState::Stopped;
+    if (!link.master.isValid() || (isStopped && !candidate.readOnly))
+        return true;
+    if (!plan.isSwitch())
+        return false;
+    const Result<Instance> master = askPeer(jobs, {plan.oldMaster});
+    return master.ok() && master->readOnly
+        && (countingOf(candidate) == GtidUse::None ? !link.executed.isEmpty() && link.executed == master->binlog
+                                                   : hasApplied(candidate, master->gtidExecuted));
+}
+
+/// A replica can also be writable because it has restarted without read_only, or have the commit of an administrator. So without a record
+/// of its promotion, it must have left the old master as well.
+bool hasTakenOver(ServerJobs &jobs, const UnfinishedPlan &left, const Peer &candidate, const Instance &now,
+                  const FleetSnapshot &fleet, bool isRecorded)
+{
+    // One that was writable all along is detached before the other replicas have left the old master.
+    const bool isOnlyDetached = !isRecorded && candidate.wasWritableReplica && now.replication.master.isDetached();
+    const std::optional<QString> before = gtidsBeforePromotion(left, fleet);
+    return ((actsAsMaster(candidate, now) && !isOnlyDetached) || (before && hasCommittedSince(now, *before)))
+        && (isRecorded || hasLeftOldMaster(jobs, left.plan, now));
+}
+
+enum class Course {
+    Finish,
+    RollBack,
+    SpareCandidate, ///< it has taken over beside another master: only the other servers are rolled back
+};
+
+/// Also decides whom the plan asks on its way. The record alone does not tell: the former process may have rolled back without recording
+/// it, somebody may have finished the promotion by hand, and a MySQL backend may have lost its last writes.
+Course courseOf(ServerJobs &jobs, UnfinishedPlan &left, const DurabilityRecords &records, const FleetSnapshot &fleet)
 {
     Plan &plan = left.plan;
-    const bool isRecorded = isPastReturn(left);
-    if (!promotesSuccessor(plan) || plan.successor == plan.oldMaster)
-        return isRecorded;
-    const Peer candidate{plan.successor, plan.peers.contains(Peer{plan.successor, true}),
-                         isRecorded || !isRecordComplete};
+    // Under a policy, a rollback begins with the records of the masters, and the promotion waits for them.
+    const bool isManaged = !plan.masterChange.isEmpty();
+    const bool isRecorded = isPastReturn(left) && (!isManaged || records.isMasterChangeStored(plan));
+    const Course asRecorded = isRecorded ? Course::Finish : Course::RollBack;
     const bool isDone = std::any_of(left.steps.cbegin(), left.steps.cend(), [](const StepRecord &one) {
         return one.step.kind == StepKind::SetWriteable && one.state == StepState::Done;
     });
-    if (isDone)
-        return true;
+    if (!promotesSuccessor(plan) || plan.successor == plan.oldMaster || (isRecorded && (isManaged || isDone)))
+        return asRecorded;
+    const Peer candidate{plan.successor, plan.peers.contains(Peer{plan.successor, true}),
+                         !isManaged && (isRecorded || !records.plans.isReplicated())};
     plan.peers.removeIf([&plan](const Peer &peer) { return peer.key == plan.successor || peer.key == plan.oldMaster; });
+    const QList<Peer> others = plan.peers + QList{Peer{plan.oldMaster}};
     plan.peers << candidate << Peer{plan.oldMaster, false, plan.isSwitch()};
     const Result<Instance> now = askPeer(jobs, candidate);
     if (!now.ok())
-        return isRecorded;
-    const bool isPromoted = actsAsMaster(candidate, *now);
-    if (isRecorded && isPromoted) {
-        plan.peers.clear(); // it is too late to stop
-        return true;
+        return asRecorded;
+    if (!hasTakenOver(jobs, left, candidate, *now, fleet, isRecorded)) {
+        // A failover stops the candidate's threads; only a rollback starts them again.
+        const bool isRolledBack = !plan.isSwitch() && now->replication.sqlThread == ThreadState::Running;
+        const bool mayFinish =
+            isRecorded && !isRolledBack && WriteGate(jobs, plan.successor, plan.peers).verdict().ok();
+        return mayFinish ? Course::Finish : Course::RollBack;
     }
-    // A failover stops the candidate's threads; only a rollback starts them again.
-    const bool isRolledBack = !plan.isSwitch() && now->replication.sqlThread == ThreadState::Running;
-    const bool mayFinish = isRecorded ? !isRolledBack : isPromoted && !now->replication.master.isValid();
-    return mayFinish && WriteGate(jobs, plan.successor, plan.peers).verdict().ok();
+    const bool isTooLateToStop = isRecorded && !now->readOnly;
+    if (!isTooLateToStop && !WriteGate(jobs, plan.successor, others).verdict().ok())
+        return Course::SpareCandidate;
+    if (!now->readOnly)
+        plan.peers.clear();
+    return Course::Finish;
+}
+
+/// Prepares the plan for its course. Returns whether to finish it.
+Result<bool> takeCourse(Course course, UnfinishedPlan &left, const DurabilityRecords &records)
+{
+    const Plan &plan = left.plan;
+    if (course == Course::SpareCandidate) {
+        logWarning(QStringLiteral("%1 has taken over, and another server is writable too; %1 is left as it is.")
+                       .arg(plan.successor.toString()));
+        left.steps.removeIf([&plan](const StepRecord &one) {
+            return one.step.target == plan.successor && isServerStep(one.step.kind);
+        });
+    }
+    if (course == Course::Finish && !plan.masterChange.isEmpty() && !records.isMasterChangeStored(plan)) {
+        // It is too late to ask for a proof, and the new master may have committed without acknowledgements.
+        MasterChange change = masterChangeFrom(plan.masterChange);
+        change.needsProof = false;
+        if (change.to.phase == DurabilityPhase::Protected)
+            change.to.phase = DurabilityPhase::Unconfirmed;
+        left.plan.masterChange = toJson(change);
+        BATON_CHECK(records.storeMasterChange(plan));
+    }
+    return course == Course::Finish;
 }
 
 /// Whether a server that was copied anew was found whole, so that it only remains to attach it.
@@ -183,11 +259,14 @@ bool Recoverer::resume(const UnfinishedPlan &found)
         return false;
     }
     ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
-    // Under a policy a rollback begins with the records, and the promotion waits for its own: they tell which of the two may have happened.
     const DurabilityRecords durability{m_parts.plans, m_parts.decisions, m_parts.clock, m_parts.nodeHost};
-    const bool passed = left.plan.masterChange.isEmpty()
-        ? decideToFinish(jobs, left, m_parts.plans.isReplicated())
-        : isPastReturn(left) && durability.isMasterChangeStored(left.plan);
+    const Result<bool> finishes =
+        takeCourse(courseOf(jobs, left, durability, *m_parts.watch.fleet()), left, durability);
+    if (!finishes.ok()) {
+        logError(QStringLiteral("Cannot finish \"%1\" yet: %2").arg(left.plan.summary, finishes.error().message));
+        return false;
+    }
+    const bool passed = *finishes;
     logWarning(
         QStringLiteral("A former process left \"%1\" unfinished; %2")
             .arg(left.plan.summary, passed ? QStringLiteral("finishing it") : QStringLiteral("rolling it back")));
