@@ -59,12 +59,18 @@ std::optional<Explanation::Repair> repairOf(const ServerPtr &server, const Fleet
 
 } // namespace
 
-QList<Explanation::Repair> repairsToExplain(const QList<ServerPtr> &servers, const FleetSnapshot &fleet,
-                                            const NodeCondition &node, const Policy &policy)
+QList<Explanation::Repair> repairsToExplain(const QList<ServerPtr> &servers, const FleetFacts &all)
 {
+    const NodeCondition node = conditionOf(all.node, all.policy->noop);
     QList<Explanation::Repair> repairs;
     for (const ServerPtr &server : servers) {
-        if (const std::optional<Explanation::Repair> repair = repairOf(server, fleet, node, policy))
+        std::optional<Explanation::Repair> repair = repairOf(server, *all.fleet, node, *all.policy);
+        const QString failure = all.failingRepairs.value(server->key());
+        if (!repair && !failure.isEmpty())
+            repair = {server, {}};
+        if (repair && repair->obstacle.isEmpty())
+            repair->failure = failure.isEmpty() || failure.endsWith(u'.') ? failure : failure + u'.';
+        if (repair)
             repairs << *repair;
     }
     return repairs;

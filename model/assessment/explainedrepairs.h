@@ -8,7 +8,6 @@ namespace baton {
 
 /// What is left to repair on these servers, and what keeps Baton from doing it. An old master has no
 /// `problem` here, because Explanation::oldMasters describes it.
-QList<Explanation::Repair> repairsToExplain(const QList<ServerPtr> &servers, const FleetSnapshot &fleet,
-                                            const NodeCondition &node, const Policy &policy);
+QList<Explanation::Repair> repairsToExplain(const QList<ServerPtr> &servers, const FleetFacts &all);
 
 } // namespace baton

@@ -197,8 +197,7 @@ Explanation explainWithStrays(const ClusterPtr &cluster, const QList<ServerPtr> 
         else if (master)
             told.lostReplicas << strayOf(server, master->key(), *all.fleet, *all.policy);
     }
-    told.repairs =
-        repairsToExplain(cluster->servers + strays, *all.fleet, conditionOf(all.node, all.policy->noop), *all.policy);
+    told.repairs = repairsToExplain(cluster->servers + strays, all);
     return told;
 }
 
@@ -233,7 +232,7 @@ Explanation explainServer(const ClusterPtr &cluster, const InstanceKey &key, con
         addReadiness(told, all);
     addPreconditions(told, all);
     addOldMaster(told, told.server, *all.fleet, *all.policy);
-    told.repairs = repairsToExplain({told.server}, *all.fleet, conditionOf(all.node, all.policy->noop), *all.policy);
+    told.repairs = repairsToExplain({told.server}, all);
     return told;
 }
 

@@ -56,6 +56,7 @@ struct Explanation {
         ServerPtr server;
         QString problem;
         QString obstacle{}; ///< a sentence on why it does not; empty if it does
+        QString failure{};  ///< what goes wrong, if it keeps failing
     };
     /// Whether the planner accepts that change now. Any thread.
     std::function<Status(const ChangeOrder &)> wouldAccept = [](const ChangeOrder &) { return Done{}; };
@@ -98,6 +99,7 @@ struct FleetFacts {
     QHash<QString, QStringList>
         wrongRoutes{}; ///< by alias; a readiness has them too, but a replication group has no readiness
     QHash<QString, QList<ClusterProblem>> drainProblems{}; ///< by cluster name; only the leader has them
+    QHash<InstanceKey, QString> failingRepairs{};          ///< what goes wrong on each server; likewise
 };
 
 /// As a healthy leader would see that fleet, without a memory of earlier probes. For previews and the console's demonstration.

@@ -7,6 +7,7 @@
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
 #include "model/gtid/transactions.h"
+#include "model/planning/repair/repairneeds.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/drainedservers.h"
 #include "model/topology/lineage.h"
@@ -127,7 +128,9 @@ Wording obstacleAt(const Explanation &told, const Server &server)
 {
     const auto found =
         std::ranges::find(told.repairs, server.key(), [](const Explanation::Repair &one) { return one.server->key(); });
-    return found == told.repairs.end() ? Wording() : remedyAction(found->obstacle);
+    if (found == told.repairs.end())
+        return {};
+    return found->failure.isEmpty() ? remedyAction(found->obstacle) : Wording{u"remove-this-cause", {found->failure}};
 }
 
 ClusterProblem refusedRejoinProblem(const Explanation::Stray &stray, QStringView code, const InstanceKey &master)
@@ -265,10 +268,15 @@ void addStrays(const Explanation &told, Found &found)
         found.missingReplicas << lostReplicaProblem(told, one);
         lost << one.server->key();
     }
-    for (const auto &[server, problem, obstacle] : told.repairs) {
-        if (!problem.isEmpty() && !lost.contains(server->key()))
-            (server == told.cluster->master() ? found.independent : found.missingReplicas) << warningAbout(
-                *server, u"repair-pending", {problem}, obstacle.isEmpty() ? Wording{u"wait"} : remedyAction(obstacle));
+    for (const auto &[server, problem, obstacle, failure] : told.repairs) {
+        QList<ClusterProblem> &problems = server == told.cluster->master() ? found.independent : found.missingReplicas;
+        if (lost.contains(server->key()) || isFormerMasterAlone(*server))
+            continue;
+        if (!failure.isEmpty())
+            problems << warningAbout(*server, u"repair-failing", {failure}, {u"remove-cause"});
+        else if (!problem.isEmpty())
+            problems << warningAbout(*server, u"repair-pending", {problem},
+                                     obstacle.isEmpty() ? Wording{u"wait"} : remedyAction(obstacle));
     }
 }
 

@@ -59,6 +59,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"offline-mode", u"%1 refuses clients, because offline_mode is on."},
     {u"member-not-online", u"%1 is %2 in its replication group."},
     {u"repair-pending", u"%2"},
+    {u"repair-failing", u"The repair of %1 keeps failing. %2"},
     {u"unfinished-rebuild", u"%2"},
     {u"old-master-written", u"The old master %1 has new writes that no other server has: %2. It was writable after a restart, "
         "or an account bypassed read_only."},
@@ -126,6 +127,8 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"find-binlogs", u"Move it below a server that still has the binary logs that it needs."},
     {u"remedy", u"%1"},
     {u"wait", u"Wait. Baton goes on by itself."},
+    {u"remove-cause", u"Remove the cause. Baton tries again within 30 s."},
+    {u"remove-this-cause", u"Baton's repair keeps failing, so remove the cause. %1"},
     {u"ask-doctor", u"`baton doctor` has the details."},
     {u"start-server", u"Start %1, or restore the network to it."},
     {u"fix-error", u"Fix this: %1"},

@@ -19,15 +19,17 @@ public:
     /// Tells other nodes of a server that was discovered and stored; on the store's thread.
     using Share = std::function<Status(const InstanceKey &)>;
     using DrainProblems = std::function<QHash<QString, QList<ClusterProblem>>()>;
+    using FailingRepairs = std::function<QHash<InstanceKey, QString>()>;
     WatchedFleet(Watch &watch, const FailureMonitor &monitor, const ReadinessKeeper &readiness,
                  const AssessmentKeeper &assessments, const PublishingView &publisher, DrainProblems drainProblems,
-                 WriteBehind &store, InstanceTable &instances, Share share = {})
+                 FailingRepairs failingRepairs, WriteBehind &store, InstanceTable &instances, Share share = {})
         : m_watch(watch)
         , m_monitor(monitor)
         , m_readiness(readiness)
         , m_assessments(assessments)
         , m_publisher(publisher)
         , m_drainProblems(std::move(drainProblems))
+        , m_failingRepairs(std::move(failingRepairs))
         , m_store(store)
         , m_instances(instances)
         , m_share(std::move(share))
@@ -39,6 +41,7 @@ public:
     QList<Assessment> assessments() const override { return m_assessments.all(); }
     QList<DestinationState> destinations() const override { return m_publisher.publishing().destinations; }
     QHash<QString, QList<ClusterProblem>> drainProblems() const override { return m_drainProblems(); }
+    QHash<InstanceKey, QString> failingRepairs() const override { return m_failingRepairs(); }
     void discover(const InstanceKey &key, std::function<void(Result<ServerPtr>)> done) override
     {
         m_watch.discover(key, [this, done = std::move(done)](const Result<ServerPtr> &found) { keep(found, done); });
@@ -54,6 +57,7 @@ private:
     const AssessmentKeeper &m_assessments;
     const PublishingView &m_publisher;
     const DrainProblems m_drainProblems;
+    const FailingRepairs m_failingRepairs;
     WriteBehind &m_store;
     InstanceTable &m_instances;
     const Share m_share;

@@ -5,6 +5,7 @@
 #include "model/durability/masterchange.h"
 #include "model/planning/changes/changetext.h"
 #include "model/planning/changes/rebuilding.h"
+#include "model/planning/repair/repairplan.h"
 #include "model/planning/singlemaster.h"
 #include "server/core/log.h"
 #include "server/steps/replication/matching.h"
@@ -494,6 +495,10 @@ bool PlanRunner::absorb(const QList<Ended> &ended)
             forgetAgain(one.record);
         if (!one.status.ok() && step.text == kUntilItApplies && step.onFailure == OnFailure::Continue)
             m_result.errors.append(QStringLiteral("the transaction was skipped, then %1").arg(one.record.outcome));
+        // A repair is not rolled back because its source is down, but Baton would repeat a refused step without a word.
+        if (!one.status.ok() && step.onFailure == OnFailure::Continue && m_result.plan.order.command == kRepairCommand
+            && one.status.error().code == ErrorCode::Refused)
+            m_result.errors.append(QStringLiteral("%1: %2").arg(title, one.record.outcome));
         if (one.status.ok() || step.onFailure == OnFailure::Continue)
             continue;
         if (step.onFailure == OnFailure::LoseTarget || hasLeftOldMaster(m_jobs, m_result.plan, step)) {

@@ -34,6 +34,8 @@ public:
     virtual QList<DestinationState> destinations() const { return {}; }
     /// By cluster name; only the leader has them.
     virtual QHash<QString, QList<ClusterProblem>> drainProblems() const { return {}; }
+    /// What goes wrong on each server whose repair keeps failing.
+    virtual QHash<InstanceKey, QString> failingRepairs() const { return {}; }
 };
 
 /// Takes servers under watch.

@@ -54,7 +54,9 @@ Repairer::Parts Services::repairParts(const QString &nodeHost)
     return {clock,
             [this] { return watch.fleet(); },
             [this](const ChangeOrder &order, const std::function<bool()> &isAdmitted) {
-                return changes.carryOutIf(order, isAdmitted).status;
+                const ChangeEnd end = changes.carryOutIf(order, isAdmitted);
+                const bool isPartlyDone = end.status.ok() && !end.errors.isEmpty();
+                return isPartlyDone ? Status(Error{ErrorCode::Conflict, end.errors.join(u"; ")}) : end.status;
             },
             [this](const InstanceKey &former) { return rebuildOldMaster(*this, former); },
             [this](const InstanceKey &replica) { return recoverer.standsReplaced(replica); },

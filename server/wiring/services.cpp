@@ -273,8 +273,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                settings.of(notifier, notifierOptions, &environment, &clock))
     , watched(
           watch, monitor, readiness, assessments, publisher,
-          [this] { return drainProblems(drainBook.held(), clock.wall()); }, store, instances,
-          [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })
+          [this] { return drainProblems(drainBook.held(), clock.wall()); }, [this] { return repairer.failing(); },
+          store, instances, [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })
     , history(recoveries, plans)
     , servers(
           hostnameResolver, [this](const InstanceKey &key) { return connect(key); },

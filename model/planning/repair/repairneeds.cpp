@@ -69,45 +69,59 @@ bool isFormerMasterAlone(const Server &server)
         || (server.instance.replication.master.isDetached() && record && record->successor.isValid());
 }
 
-RepairNeed repairNeedOf(const FleetSnapshot &fleet, const Server &server, const Policy &policy)
+/// For a server that belongs below another source, where repairing its present link would do harm. The list is empty while it has to wait.
+static std::optional<QList<RepairNeed>> needsForNewSource(const FleetSnapshot &fleet, const Server &server,
+                                                          const Policy &policy)
 {
     using enum RepairKind;
     const Instance &instance = server.instance;
-    if (!server.observation.valid())
-        return {};
     if (policy.rejoinOldMaster && instance.readOnly && isFormerMasterAlone(server)) {
         const ServerPtr successor = successorOf(fleet, server.key());
         // The record cannot tell so short a run from the next one, so it would block a failover until the rejoin has ended.
         const bool isTooEarly = successor && durabilityOf(*successor) && instance.uptimeSeconds < kShortestRunSeconds;
-        return isTooEarly || (successor && !successor->observation.valid()) ? RepairNeed() : needOf(Rejoin, successor);
+        const bool waits = isTooEarly || (successor && !successor->observation.valid());
+        return waits ? QList<RepairNeed>() : QList{needOf(Rejoin, successor)};
     }
-    const bool isRestarting = !claimHolder(server, ClaimKind::Restart).isEmpty();
-    if ((policy.rejoinOldMaster || hasMissedFailover(server)) && !isRestarting) {
+    if ((policy.rejoinOldMaster || hasMissedFailover(server)) && claimHolder(server, ClaimKind::Restart).isEmpty()) {
         const std::optional<PendingRepair> &pending = server.marks.record->repair;
         const bool needsGtidFirst = pending && pending->usesGtid && !instance.usesGtid();
         if (const ServerPtr successor = masterMissedBy(fleet, server))
-            return needOf(needsGtidFirst ? Stored : Move, successor);
+            return QList{needOf(needsGtidFirst ? Stored : Move, successor)};
     }
     if (const ServerPtr master = masterAfterMissedSwitchover(fleet, server); master && master->observation.valid())
-        return needOf(MoveAfterSwitchover, master);
+        return QList{needOf(MoveAfterSwitchover, master)};
+    return std::nullopt;
+}
+
+QList<RepairNeed> repairNeedsOf(const FleetSnapshot &fleet, const Server &server, const Policy &policy)
+{
+    using enum RepairKind;
+    if (!server.observation.valid())
+        return {};
+    if (const auto needs = needsForNewSource(fleet, server, policy))
+        return *needs;
+    const Instance &instance = server.instance;
     const ServerPtr source = fleet.find(instance.replication.master);
     const bool hasLiveSource = source && source->observation.valid() && !isLostInRecovery(source->marks);
+    QList<RepairNeed> needs;
     if (hasLiveSource && isDisconnectedByTest(server))
-        return needOf(RestartAfterTest, source);
+        needs << needOf(RestartAfterTest, source);
     if (hasLiveSource && instance.semiSync.replicaEnabled && !instance.semiSync.replicaStatus
         && instance.replicaRunning() && source->instance.semiSync.masterEnabled && !durabilityOf(*source))
-        return needOf(ActivateSemiSync, source);
-    if (isRestarting)
-        return {};
+        needs << needOf(ActivateSemiSync, source);
+    if (!claimHolder(server, ClaimKind::Restart).isEmpty())
+        return needs;
     if (const std::optional<PendingRepair> &repair = server.marks.record->repair)
-        return needOf(Stored, fleet.find(repair->master));
+        needs << needOf(Stored, fleet.find(repair->master));
     const bool isOnDeadConnection = hasLiveSource && hasDeadConnection(server, *source);
     if (!hasLiveSource || (instance.replicaRunning() && !isOnDeadConnection) || instance.isMultiSource()
         || !hasPolicyInEffect(fleet, server))
-        return {};
+        return needs;
     if (isOnDeadConnection || waitsToConnect(instance.replication))
-        return needOf(Reconnect, source);
-    return mayHaveDamagedRelayLog(instance) ? needOf(ResetRelayLog, source) : RepairNeed();
+        needs << needOf(Reconnect, source);
+    if (mayHaveDamagedRelayLog(instance))
+        needs << needOf(ResetRelayLog, source);
+    return needs;
 }
 
 AutoAction actionOf(RepairKind kind)

@@ -9,7 +9,6 @@ namespace baton {
 
 /// What Baton does by itself so that a server replicates, or has the settings that a plan meant it to have.
 enum class RepairKind {
-    None,
     Rejoin,              ///< a replaced master is back
     Move,                ///< a replica has missed a failover
     MoveAfterSwitchover, ///< a drained replica was off during a switchover
@@ -21,15 +20,16 @@ enum class RepairKind {
 };
 
 struct RepairNeed {
-    RepairKind kind = RepairKind::None;
+    RepairKind kind;
     InstanceKey master{}; ///< the other server that it depends on, if there is one
     bool isMasterReachable = false;
 
     bool operator==(const RepairNeed &) const = default;
 };
 
-/// The first repair that the server needs and that is possible now.
-RepairNeed repairNeedOf(const FleetSnapshot &fleet, const Server &server, const Policy &policy);
+/// The repairs that the server needs and that are possible now, in the order in which to try them. One that fails or has to wait must not
+/// keep the later ones from being tried, because they may remove its obstacle.
+QList<RepairNeed> repairNeedsOf(const FleetSnapshot &fleet, const Server &server, const Policy &policy);
 
 /// The row of the admission table for that repair.
 AutoAction actionOf(RepairKind kind);

@@ -44,12 +44,23 @@ void Attempts::take(const InstanceKey &server, End end)
     state.runs = false;
     constexpr Duration kFirst = 2s; // doubled by each failure
     constexpr int kDoublings = 10;
-    state.failures = end.trouble.isEmpty() ? 0 : std::min(state.failures + 1, kDoublings);
+    state.failures = end.trouble.isEmpty() && end.doubt.isEmpty() ? 0 : std::min(state.failures + 1, kDoublings);
     state.next =
         state.began + (state.failures == 0 ? end.pause : std::min(end.pause, kFirst * (1 << (state.failures - 1))));
     if (!end.trouble.isEmpty() && end.trouble != state.trouble)
         logWarning(end.trouble);
     state.trouble = std::move(end.trouble);
+    state.doubt = std::move(end.doubt);
+}
+
+QString Attempts::lastingTrouble(const InstanceKey &server) const
+{
+    constexpr int kLasting = 3;
+    const std::lock_guard lock(m_mutex);
+    const auto state = m_states.constFind(server);
+    if (state == m_states.cend() || state->failures < kLasting)
+        return {};
+    return state->trouble.isEmpty() ? state->doubt : state->trouble;
 }
 
 void Attempts::isWell(const InstanceKey &server)

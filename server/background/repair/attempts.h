@@ -18,6 +18,8 @@ public:
         /// From its beginning to the next one. After the first failures in a row it is shorter: another change may have been in the way.
         Duration pause = Duration::zero();
         QString trouble{}; ///< of a failure; logged, unless it is the same as the last time
+        /// Of an attempt that seems to have worked: what is wrong if it has to be repeated all the same. Counted, and not logged.
+        QString doubt{};
     };
     /// An urgent attempt has threads of its own, and so does not wait for the others.
     enum class Urgency { Ordinary, Urgent };
@@ -35,6 +37,8 @@ public:
     /// For a server that needs nothing now: when it needs something again, it is tried at once, and failures are counted and
     /// told anew. Any thread.
     void isWell(const InstanceKey &server);
+    /// The newest trouble or doubt, if the last three attempts had one.
+    QString lastingTrouble(const InstanceKey &server) const;
     /// Waits for what is under way.
     void stop();
 
@@ -43,14 +47,14 @@ private:
         bool runs = false;
         int failures = 0; ///< in a row
         Mono began = kNever, next = kNever;
-        QString trouble;
+        QString trouble, doubt;
         std::function<End()> queued; ///< until a thread takes it
     };
     void run(const InstanceKey &server);
     void take(const InstanceKey &server, End end);
 
     const Clock &m_clock;
-    std::mutex m_mutex;
+    mutable std::mutex m_mutex;
     QHash<InstanceKey, State> m_states; ///< guarded by m_mutex
     WorkerPool m_pool, m_urgentPool;    ///< last: their jobs use everything above
 };

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/repairer.h"
 
+#include "model/assessment/replicationtrouble.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/failover/stragglers.h"
 #include "model/planning/repair/repairplan.h"
@@ -35,21 +36,41 @@ void Repairer::tick(const Admit &admit)
 {
     const auto policy = m_policy.get();
     const FleetPtr fleet = m_parts.fleet();
-    const QHash<InstanceKey, RepairNeed> before = std::exchange(m_needs, {});
+    const QHash<InstanceKey, QList<RepairNeed>> before = std::exchange(m_needs, {});
+    QHash<InstanceKey, QString> failing;
     for (const ServerPtr &server : fleet->servers) {
         const InstanceKey &key = server->key();
-        const RepairNeed need = repairNeedOf(*fleet, *server, *policy);
-        if (need.kind == RepairKind::None)
+        QList<RepairNeed> needs = repairNeedsOf(*fleet, *server, *policy);
+        if (needs.isEmpty())
             continue;
-        m_needs.insert(key, need);
-        if (need != before.value(key))
+        m_needs.insert(key, needs);
+        if (needs != before.value(key))
             m_attempts.isWell(key);
         // A stored repair is also reviewed while it may not be carried out, so that an obsolete one is dropped.
-        if (admit(need.kind == RepairKind::Stored ? AutoAction::Durability : actionOf(need.kind), key))
-            m_attempts.begin(
-                key, [this, key, need, admit] { return attempt(key, need, admit); },
-                need.kind == RepairKind::Rejoin ? Attempts::Urgency::Ordinary : Attempts::Urgency::Urgent);
+        needs.removeIf([&](const RepairNeed &need) {
+            return !admit(need.kind == RepairKind::Stored ? AutoAction::Durability : actionOf(need.kind), key);
+        });
+        if (needs.isEmpty())
+            continue;
+        if (const QString trouble = m_attempts.lastingTrouble(key); !trouble.isEmpty())
+            failing.insert(key, trouble);
+        m_attempts.begin(
+            key, [this, key, needs, admit] { return attemptAll(key, needs, admit); },
+            needs.first().kind == RepairKind::Rejoin ? Attempts::Urgency::Ordinary : Attempts::Urgency::Urgent);
     }
+    m_failing.set(std::make_shared<const QHash<InstanceKey, QString>>(std::move(failing)));
+}
+
+/// The trouble of a later repair counts, because it is the more likely cause of an earlier one's.
+Attempts::End Repairer::attemptAll(const InstanceKey &server, const QList<RepairNeed> &needs, const Admit &admit) const
+{
+    std::optional<Attempts::End> all;
+    for (const RepairNeed &need : needs) {
+        const Attempts::End end = attempt(server, need, admit);
+        if (!all || !end.trouble.isEmpty() || (all->trouble.isEmpty() && end.pause < all->pause))
+            all = end;
+    }
+    return *all;
 }
 
 Attempts::End Repairer::attempt(const InstanceKey &server, const RepairNeed &need, const Admit &admit) const
@@ -79,7 +100,6 @@ Attempts::End Repairer::attempt(const InstanceKey &server, const RepairNeed &nee
     case RepairKind::ResetRelayLog:
         return endOfRepair(m_parts.hasDamagedRelayLog(server).valueOr(false) ? order(kRejoinCommand) : Status(Done{}),
                            name + u" has a damaged relay log"_s);
-    case RepairKind::None: break;
     }
     return {};
 }
@@ -114,10 +134,10 @@ Status Repairer::move(const InstanceKey &replica, const InstanceKey &master, con
 
 Attempts::End Repairer::finishStored(const InstanceKey &server, const InstanceKey &master, const Admit &admit) const
 {
-    const QString consequence = u"What an earlier plan could not do on %1 has to wait"_s.arg(server.toString());
     const Result<bool> isDue = m_parts.reviewRepair(server);
     if (!isDue.ok())
-        return endOfRepair(isDue.error(), consequence);
+        return endOfRepair(isDue.error(),
+                           u"What an earlier plan could not do on %1 has to wait"_s.arg(server.toString()));
     // A detached replica is a cluster of its own, which the blockers of its master would not cover.
     const FleetPtr fleet = m_parts.fleet();
     const bool isApart = fleet->clusterOf(server) != fleet->clusterOf(master);
@@ -127,7 +147,14 @@ Attempts::End Repairer::finishStored(const InstanceKey &server, const InstanceKe
     if (!*isDue || !isAdmitted())
         return {2s};
     const Status done = m_parts.carryOut(automaticOrder(Orderer::Baton, kRepairCommand.toString(), server), isAdmitted);
-    return done.ok() ? Attempts::End{1s} : endOfRepair(done, consequence);
+    if (!done.ok())
+        return endOfRepair(done, u"What an earlier plan could not do on %1 has failed again"_s.arg(server.toString()));
+    const ServerPtr seen = fleet->find(server);
+    return {1s,
+            {},
+            u"%1 needs the same repair again and again. %2"_s
+                .arg(server.toString(), seen ? replicationTrouble(*seen) : QString())
+                .trimmed()};
 }
 
 } // namespace baton

@@ -10,7 +10,7 @@
 
 namespace baton {
 
-/// Carries out what repairNeedOf() finds, as ordinary plans. After a failure it tries again with growing pauses, which end when the
+/// Carries out what repairNeedsOf() finds, as ordinary plans. After a failure it tries again with growing pauses, which end when the
 /// server or its master responds again.
 class Repairer
 {
@@ -35,10 +35,13 @@ public:
     void tick(const Admit &admit);
     /// From the next tick on. Any thread.
     void reconfigure(const Policy &policy) { m_policy.set(std::make_shared<const Policy>(policy)); }
+    /// What goes wrong on each server whose repair keeps failing, as of the last tick. Any thread.
+    QHash<InstanceKey, QString> failing() const { return *m_failing.get(); }
     /// Waits for what is under way.
     void stop() { m_attempts.stop(); }
 
 private:
+    Attempts::End attemptAll(const InstanceKey &server, const QList<RepairNeed> &needs, const Admit &admit) const;
     Attempts::End attempt(const InstanceKey &server, const RepairNeed &need, const Admit &admit) const;
     Status rejoin(const InstanceKey &server, const Admit &admit) const;
     Status move(const InstanceKey &replica, const InstanceKey &master, const Admit &admit) const;
@@ -46,8 +49,9 @@ private:
 
     const Parts m_parts;
     Published<Policy> m_policy;
-    QHash<InstanceKey, RepairNeed> m_needs; ///< of the last tick
-    Attempts m_attempts;                    ///< last: they use everything above
+    Published<QHash<InstanceKey, QString>> m_failing{std::make_shared<const QHash<InstanceKey, QString>>()};
+    QHash<InstanceKey, QList<RepairNeed>> m_needs; ///< of the last tick
+    Attempts m_attempts;                           ///< last: they use everything above
 };
 
 } // namespace baton

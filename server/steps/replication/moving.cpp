@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/replication/moving.h"
 
+#include "model/analysis/receivererror.h"
 #include "model/gtid/transactions.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/replication/draining.h"
@@ -327,11 +328,11 @@ StepOutcome reattachMasterHost(ServerJob &job, const Clock &clock, Deadline dead
     const ReplicationWords words = changeWordsFor(job);
     const Status stopped = stopThreads(job);
     const Status changed = stopped.ok() ? job.link.execute(words.changeHost(master.host, position)) : stopped;
-    if (!changed.ok())
+    if (!changed.ok() && !isRelayLogError(changed.error().native)) // pointTo() resets such a relay log
         return failed(changed.error());
     if (const Status looked = job.look(); !looked.ok())
         return failed(looked.error());
-    return pointTo(job, {master}, clock, deadline);
+    return pointTo(job, {.master = master, .mayResetRelayLog = true}, clock, deadline);
 }
 
 } // namespace baton

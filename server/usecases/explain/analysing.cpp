@@ -35,6 +35,8 @@ FleetFacts fleetFactsOf(const FleetView &view, const NodeFacts &node, const Poli
     FleetFacts all{view.fleet(), node, std::make_shared<const Policy>(policy),
                    [&view](const Cluster &cluster) { return withAdditionalViews(view.findings(cluster.name)); }};
     all.drainProblems = view.drainProblems();
+    if (node.isLeader)
+        all.failingRepairs = view.failingRepairs();
     for (Readiness &one : view.readiness())
         std::swap(all.readiness[one.clusterName], one);
     for (const DestinationState &one : view.destinations()) {

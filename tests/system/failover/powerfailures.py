@@ -89,3 +89,27 @@ class BatonLosesPower(OnDisks):
         self.lose_power()
         self.assertEqual(self.store("SELECT COUNT(*) FROM global_recovery_disable"), [(1,)])
         self.baton.start()
+
+
+class ReplicaLosesPower(OnDisks):
+    def prepare(self) -> None:
+        self.replica = self.sb.node("n3")
+        self.own_disk = self.put_on_disk(self.replica)
+
+    def test_its_stored_repair_does_not_hide_its_damaged_relay_log(self):
+        with self.sb.writer(rate=50) as writer:
+            with servers.root_session(self.sb.node("n2")) as session:
+                session("LOCK TABLES test_baton.acknowledged READ")  # the move waits for n2
+                writer.await_ack(now(), 30)
+                move = self.begin_request("relocate", "n3", "n2")
+                self.wait(lambda: self.store("SELECT 1 FROM baton_step WHERE kind = 'stop-receiver' AND state = 'done'"), 30, "n3 stops")
+                self.cut_power(self.replica, self.own_disk)
+                move.result()
+            self.assertTrue(self.store("SELECT 1 FROM kv_store WHERE store_value LIKE '%\"repair\"%'"))
+            for path in self.replica.data.glob("*relay*.0*"):  # a power failure does that only sometimes
+                path.unlink()
+            self.replica.argv.append("--relay-log-recovery=0")
+            self.replica.fault("start")
+            self.assert_protected("n1")
+        self.sb.caught_up("n3", "n1")
+        self.assert_has_all(writer, self.replica)

@@ -33,7 +33,7 @@ struct Discovering {
     struct NoDestinations final : PublishingView {
         PublishingState publishing() const override { return {}; }
     } publisher;
-    WatchedFleet watched{watch, cluster.monitor, keeper, assessments, publisher, {}, writer, instances};
+    WatchedFleet watched{watch, cluster.monitor, keeper, assessments, publisher, {}, {}, writer, instances};
     Latch answered;
     Result<ServerPtr> answer = Error{};
     QList<InstanceKey> stored; ///< at the moment of the answer

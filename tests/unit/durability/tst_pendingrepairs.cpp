@@ -227,7 +227,8 @@ private Q_SLOTS:
             c.instance("a").replication.connectRetrySeconds = 1;
             change(c, c.instance("a").replication);
             const FleetSnapshot fleet = snapshotOf(c.cluster());
-            return repairNeedOf(fleet, *fleet.find(keyOf(u"a"_s)), c.policy).kind == RepairKind::Reconnect;
+            const QList<RepairNeed> needs = repairNeedsOf(fleet, *fleet.find(keyOf(u"a"_s)), c.policy);
+            return needs.size() == 1 && needs.first().kind == RepairKind::Reconnect;
         };
         const auto fail = [](Replication &link, int error, const QString &text) {
             link.ioThread = ThreadState::Other, link.lastIoErrno = error, link.lastIoError = text;

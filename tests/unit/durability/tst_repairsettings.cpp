@@ -296,7 +296,8 @@ private Q_SLOTS:
             C c;
             c.builder.find(u"a"_s).threads(ThreadState::Stopped, sqlThread).ioError(2003, error);
             const FleetSnapshot fleet = snapshotOf(c.cluster());
-            return repairNeedOf(fleet, *fleet.find(a), c.policy).kind == RepairKind::Reconnect;
+            const QList<RepairNeed> needs = repairNeedsOf(fleet, *fleet.find(a), c.policy);
+            return needs.size() == 1 && needs.first().kind == RepairKind::Reconnect;
         };
         QVERIFY(reconnects(ThreadState::Running, u"This was attempt 10/10"_s));
         QVERIFY(!reconnects(ThreadState::Running, u"This was attempt 3/10"_s));
@@ -317,21 +318,22 @@ private Q_SLOTS:
         C c;
         const auto need = [&c] {
             const FleetSnapshot fleet = snapshotOf(c.cluster());
-            return repairNeedOf(fleet, *fleet.find(a), c.policy).kind;
+            const QList<RepairNeed> needs = repairNeedsOf(fleet, *fleet.find(a), c.policy);
+            return needs.isEmpty() ? std::nullopt : std::optional(needs.first().kind);
         };
         c.builder.find(u"a"_s).threads(ThreadState::Stopped, ThreadState::Running);
-        QCOMPARE(need(), RepairKind::None);
+        QVERIFY(!need());
         c.instance("a").replication.sqlThread = ThreadState::Stopped;
-        QCOMPARE(need(), RepairKind::ResetRelayLog);
+        QVERIFY(need() == RepairKind::ResetRelayLog);
         c.record.isRestored = true;
-        QCOMPARE(need(), RepairKind::None);
+        QVERIFY(!need());
         c.server("a").marks.record = SharedRecord(ServerRecord{.repair = backFromB()});
-        QCOMPARE(need(), RepairKind::Stored);
+        QVERIFY(need() == RepairKind::Stored);
         c.server("a").marks.tags.insert(claimTag(ClaimKind::Restart), u"job 7"_s);
-        QCOMPARE(need(), RepairKind::None);
+        QVERIFY(!need());
         c.server("a").marks.tags.clear();
         c.lose("a");
-        QCOMPARE(need(), RepairKind::None);
+        QVERIFY(!need());
     }
 };
 

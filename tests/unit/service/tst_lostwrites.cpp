@@ -124,6 +124,52 @@ private Q_SLOTS:
         QVERIFY2(site.servers.state(u"b"_s).link.source != a, qPrintable(site.service->described()));
         QVERIFY(site.service->plans.unfinished()->isEmpty());
     }
+
+    void aStoredRepairDoesNotHideADamagedRelayLog()
+    {
+        Site site;
+        site.failMove();
+        site.servers.kill(u"c"_s);
+        site.servers.with(u"c"_s, [](MemoryServer &c) { c.link.isDamaged = true, c.hangs = false; });
+        site.servers.start(u"c"_s);
+        QCOMPARE(site.pictureAfterAMinute(), u"a* b<a c<a"_s);
+        QVERIFY(!site.service->plans.recordOf({u"c"_s, 3306})->record.repair);
+    }
+
+    void aDetachedReplicaWithADamagedRelayLogIsReattached()
+    {
+        Site site;
+        const InstanceKey detached{u"//a"_s, 3306};
+        site.servers.kill(u"c"_s);
+        site.servers.with(u"c"_s, [&](MemoryServer &c) { c.link.isDamaged = true, c.link.source = detached; });
+        site.storeRepair(u"c"_s,
+                         {.since = site.world.clock.wall(),
+                          .master = a,
+                          .source = a,
+                          .interimSources = {detached},
+                          .isRollback = true,
+                          .startsIoThread = true,
+                          .startsSqlThread = true});
+        site.servers.start(u"c"_s);
+        QCOMPARE(site.pictureAfterAMinute(), u"a* b<a c<a"_s);
+    }
+
+    void aRepairThatKeepsFailingIsAProblem()
+    {
+        Site site(DurabilityPolicy::Unmanaged);
+        site.failMove();
+        site.servers.kill(u"c"_s);
+        site.servers.with(u"c"_s, [](MemoryServer &c) { c.link.isDamaged = true, c.hangs = false; });
+        site.servers.start(u"c"_s);
+        VirtualTime::pass(1min);
+        const QString said = site.problems();
+        QVERIFY2(said.contains(u"The repair of c:3306 keeps failing") && said.contains(u"master info structure")
+                     && !said.contains(u"Wait."),
+                 qPrintable(said));
+        QCOMPARE(site.service->make(u"rejoin"_s, u"c"_s), QString());
+        QCOMPARE(site.pictureAfterAMinute(), u"a* b<a c<a"_s);
+        QVERIFY2(!site.problems().contains(u"repair"), qPrintable(site.problems()));
+    }
 };
 
 BATON_TEST(TstLostWrites)
