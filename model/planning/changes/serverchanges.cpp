@@ -115,9 +115,11 @@ Status checkCanReceiveAgain(const Change &change)
 Status checkMayStartAnew(const Change &change)
 {
     const Instance &instance = change.server->instance;
-    const Status may = instance.replication.gtidUse == GtidUse::MariaDb ? checkCanReceiveAgain(change) : Status(Done{});
+    if (instance.replication.gtidUse != GtidUse::MariaDb || hasAppliedAll(instance))
+        return Done{};
+    const Status may = checkCanReceiveAgain(change);
     if (may.ok())
-        return may;
+        return checkHasNotPurged(masterOf(change.fleet, instance.key)->instance, instance);
     if (instance.replication.ioThread == ThreadState::Stopped && forgetsOnRestart(instance))
         return cannotPlan(
             u"start-discards-relay-log",

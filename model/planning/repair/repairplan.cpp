@@ -96,6 +96,8 @@ Status writeMoveBack(const Change &change, const PendingRepair &repair)
             QStringLiteral("%1 has received what it has not applied, and its master is unreachable and cannot send it "
                            "again"),
             {change.name()});
+    if (!hasAppliedAll(server.instance))
+        BATON_CHECK(checkHasNotPurged(present->instance, server.instance));
     Step &step = addRepairStep(change, StepKind::PointTo, OnFailure::Continue);
     step.other = change.destination;
     step.starts = threadsFor(repair.startsIoThread || link.ioThread != ThreadState::Stopped,
@@ -340,6 +342,17 @@ bool mayHaveDamagedRelayLog(const Instance &replica)
         || (link.ioThread == ThreadState::Stopped && link.lastSqlErrno == 0 && !wasReset);
 }
 
+Status checkHasNotPurged(const Instance &source, const Instance &replica)
+{
+    const qint64 gone = goneFrom(source, replica);
+    if (gone == 0)
+        return Done{};
+    return cannotPlan(u"relay-log-only-copy",
+                      QStringLiteral("%2 has purged %3 that %1 has not applied, so the relay log of %1 is kept. To "
+                                     "give it up: rebuild -i %1"),
+                      {replica.key.toString(), source.key.toString(), transactionsText(gone)});
+}
+
 Status restartFromSource(const Change &change)
 {
     BATON_TRY(source, change.writer.known(change.server->instance.replication.master));
@@ -347,6 +360,14 @@ Status restartFromSource(const Change &change)
     if (!source->observation.past.lostGtids.isEmpty())
         return cannotPlan(u"master-lost-gtids", QStringLiteral("%1 has lost GTIDs that its replicas have"),
                           {source->key().toString()});
+    BATON_CHECK(checkHasNotPurged(source->instance, change.server->instance));
+    // Commits that wait keep a MariaDB from showing its binary logs, and they may be waiting for this very replica.
+    const bool areLogsUnseen = source->instance.version.isMariaDb() && !source->instance.gtidLogStart;
+    if (areLogsUnseen && source->observation.unacknowledgedSince == kNever)
+        return cannotPlan(
+            u"rejoin-in-doubt",
+            QStringLiteral("%1 did not show its binary logs in time, which may lack what %2 needs; try again"),
+            {source->key().toString(), change.name()});
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Wait for the new source"));
     Step &wait = stages.step(StepKind::AwaitReceived, change.server->key(),

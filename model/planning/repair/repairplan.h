@@ -31,7 +31,11 @@ Result<Plan> planReconnect(const FleetSnapshot &fleet, const ChangeOrder &order,
 /// Whether replication stands as it does with a damaged relay log. A replica that somebody has stopped can look the same.
 bool mayHaveDamagedRelayLog(const Instance &replica);
 
-/// Plans the rejoin of such a replica to its present source. Its relay log is reset only if the server cannot read it.
+/// An error if the relay log may be the only copy of what the source has purged, even if one of its events cannot be read.
+Status checkHasNotPurged(const Instance &source, const Instance &replica);
+
+/// Plans the rejoin of such a replica to its present source. Its relay log is reset only if the server cannot read it, and the
+/// source can send it again. A MariaDB source must have been asked for its binary logs.
 Status restartFromSource(const Change &change);
 
 } // namespace baton

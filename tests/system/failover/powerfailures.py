@@ -15,6 +15,7 @@ from sandbox.node import Node
 from sandbox.writer import now
 
 from .. import servers
+from ..stage import same_everywhere
 from . import policies
 
 
@@ -113,3 +114,42 @@ class ReplicaLosesPower(OnDisks):
             self.assert_protected("n1")
         self.sb.caught_up("n3", "n1")
         self.assert_has_all(writer, self.replica)
+
+
+class DamagedEvent(policies.Managed):
+    flavors = OnDisks.flavors
+
+    def damage(self, replica: Node) -> pathlib.Path:
+        """Returns the relay log, which has a damaged event and a later transaction."""
+        replica.sql(f"STOP {self.kind.replica_word} SQL_THREAD")
+        self.sb.master.sql("CREATE TABLE test_baton.damaged (a INT); CREATE TABLE test_baton.later (a INT)")
+        log = self.wait(lambda: next((path for path in replica.data.glob("*relay*.0*") if b"test_baton.later" in path.read_bytes()), None),
+                        30, "the replica has received both")
+        with log.open("r+b") as file:
+            file.seek(log.read_bytes().index(b"test_baton.damaged"))
+            file.write(b"xxxx")
+        return log
+
+    @same_everywhere
+    def test_the_relay_log_is_reset(self):
+        replica = self.sb.node("n3")
+        self.damage(replica)
+        replica.sql(f"START {self.kind.replica_word} SQL_THREAD")
+        self.wait(lambda: replica.sql("SHOW TABLES FROM test_baton LIKE 'later'"), 60, "it has applied both")
+
+    def test_the_relay_log_is_kept_if_the_source_has_purged_it(self):
+        replica, master = self.sb.node("n3"), self.sb.master
+        log = self.damage(replica)
+        master.sql("FLUSH BINARY LOGS")
+
+        def is_purged() -> bool:
+            master.sql(f"PURGE BINARY LOGS TO '{master.binlog_position()[0]}'")
+            return len(master.sql("SHOW BINARY LOGS")) == 1
+        self.wait(is_purged, 30, "the master has purged its logs")
+        replica.sql(f"START {self.kind.replica_word} SQL_THREAD")
+        self.wait(lambda: f"so the relay log of {replica.address} is kept" in str(self.baton.explain("n1")["nextSteps"]), 60,
+                  "explain says why the repair fails")
+        if self.kind.family == "mariadb":  # whose start would delete it
+            self.assertIn("is kept", self.said(1, "start-replica", "-i", replica.address).stderr)
+        self.assertIn(b"test_baton.later", log.read_bytes())
+        self.ends_otherwise = "n3 needs a rebuild"

@@ -192,6 +192,20 @@ private Q_SLOTS:
         QCOMPARE(planned(c.cluster(), a, repair), u"");
     }
 
+    void aRelayLogIsKeptIfItsSourceHasPurgedIt()
+    {
+        C c;
+        Replication &link = c.instance("a").replication;
+        link.sqlThread = ThreadState::Stopped, link.lastSqlErrno = 1594, link.retrievedGtid = C::upTo(12);
+        const auto reset = [&c] { return textOf(planChange(snapshotOf(c.cluster()), {u"rejoin"_s, a}, c.policy)); };
+        c.instance("m").gtidPurged = c.instance("a").gtidExecuted;
+        QVERIFY2(reset().endsWith(u"start-replication"), qPrintable(reset()));
+        c.instance("m").gtidPurged = c.instance("b").gtidPurged = C::upTo(11);
+        QVERIFY2(reset().contains(u"the relay log of a:3306 is kept"), qPrintable(reset()));
+        link.master = b;
+        QVERIFY(planned(c.cluster(), a, backFromB()).contains(u"the relay log of a:3306 is kept"));
+    }
+
     void aReplicaMovesBackOnlyIfThatLosesNothing()
     {
         C c;
