@@ -539,6 +539,8 @@ Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &s
         return select(server, others, m.captured(1));
     if (statement.startsWith(u"SHOW "))
         return show(server, others, statement);
+    if (server.isMariaDb() && statement == u"SET GLOBAL sync_master_info = @baton_sync")
+        return setGlobal(server, u"sync_master_info"_s, server.configured.at(u"sync_master_info"_s));
     if (const auto m = matched(u"^SET GLOBAL (\\w+) *= *(.*)$"_s, statement); m.hasMatch())
         return setGlobal(server, m.captured(1).toLower(), unquoted(m.captured(2)));
     if (const auto m = matched(with("^(START|STOP) %1 ?(\\w*)$", words.replica), statement); m.hasMatch())

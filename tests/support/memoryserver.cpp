@@ -100,6 +100,7 @@ MemoryServer::MemoryServer(InstanceKey address, Flavor family, quint32 id, bool 
                  {semiSync(*this, &SemiSyncWords::waitsWithoutReplicas), u"ON"_s}};
     if (isMariaDb()) {
         variables[u"gtid_strict_mode"_s] = u"OFF"_s;
+        variables[u"sync_master_info"_s] = u"10000"_s;
     } else {
         variables[u"super_read_only"_s] = closed;
         variables[u"offline_mode"_s] = u"OFF"_s;
