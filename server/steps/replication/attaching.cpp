@@ -183,7 +183,8 @@ Status attachNow(ServerJob &job, Entrance to)
         if (job.instance.readOnly && to.acknowledges && !job.instance.semiSync.replicaEnabled)
             BATON_CHECK(takePartInSemiSync(job));
         beginLog(job, to.state);
-        return runAll(job, statements);
+        const QString change = statements.takeLast();
+        return runSourceChange(job, statements, change);
     });
     return done.ok() ? job.look() : done;
 }

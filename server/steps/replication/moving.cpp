@@ -265,7 +265,7 @@ StepOutcome moveBackByCoordinates(ServerJob &job, const InstanceKey &master, con
                            .arg(job.instance.key.toString(), link.master.toString()),
                        0});
     }
-    return ended(job.link.execute(words.pointAt(master, *before)),
+    return ended(runSourceChange(job, {}, words.pointAt(master, *before)),
                  QStringLiteral("below %1 again, at %2").arg(master.toString(), before->toString()));
 }
 
@@ -291,9 +291,8 @@ StepOutcome detachMasterHost(ServerJob &job, const InstanceKey &holder, SqlThrea
     const ReplicationWords words = changeWordsFor(job);
     const Coordinates position = link.gtidUse == GtidUse::None ? link.executed : Coordinates{};
     const bool stops = dropUnfinished(job).ok() || !position.isEmpty();
-    return ended(runAll(job,
-                        {stops ? words.stopReplication() : words.stopReceiver(),
-                         words.changeHost(QStringLiteral("//%1").arg(master.host), position)}),
+    return ended(runSourceChange(job, {stops ? words.stopReplication() : words.stopReceiver()},
+                                 words.changeHost(QStringLiteral("//%1").arg(master.host), position)),
                  QStringLiteral("detached from %1").arg(master.toString()));
 }
 
@@ -307,15 +306,15 @@ std::optional<StepOutcome> detachCaughtUpReplica(ServerJob &job)
     const QString host = QStringLiteral("//%1").arg(link.master.host);
     const QString text = QStringLiteral("detached from %1").arg(link.master.toString());
     if (!job.instance.version.isMariaDb())
-        return ended(runAll(job, {words.stopReceiver(), words.changeHost(host)}), text);
+        return ended(runSourceChange(job, {words.stopReceiver()}, words.changeHost(host)), text);
     // A semi-sync IO thread that stops in the ordinary way first logs in to its master once more. The other way has a pause instead.
     constexpr Duration kFar = 20ms;
     const QString stop = job.link.roundTrip() >= kFar ? words.stopReplicationSoon() : words.stopReplication();
-    const Status kept = runAll(job, {stop, words.changeHostKeepingRelayLog(host, link)});
+    const Status kept = runSourceChange(job, {stop}, words.changeHostKeepingRelayLog(host, link));
     if (kept.ok() || kept.error().code != ErrorCode::Refused)
         return ended(kept, text);
     // A privilege for the first is missing, or the relay log has been rotated since it was looked at.
-    return ended(runAll(job, {words.stopReplication(), words.changeHost(host)}), text);
+    return ended(runSourceChange(job, {words.stopReplication()}, words.changeHost(host)), text);
 }
 
 StepOutcome reattachMasterHost(ServerJob &job, const Clock &clock, Deadline deadline)
@@ -327,7 +326,7 @@ StepOutcome reattachMasterHost(ServerJob &job, const Clock &clock, Deadline dead
     const Coordinates position = link.gtidUse == GtidUse::None ? link.executed : Coordinates{};
     const ReplicationWords words = changeWordsFor(job);
     const Status stopped = stopThreads(job);
-    const Status changed = stopped.ok() ? job.link.execute(words.changeHost(master.host, position)) : stopped;
+    const Status changed = stopped.ok() ? runSourceChange(job, {}, words.changeHost(master.host, position)) : stopped;
     if (!changed.ok() && !isRelayLogError(changed.error().native)) // pointTo() resets such a relay log
         return failed(changed.error());
     if (const Status looked = job.look(); !looked.ok())

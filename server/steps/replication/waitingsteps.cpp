@@ -55,6 +55,21 @@ Status runAll(ServerJob &job, const QStringList &statements)
     return Done{};
 }
 
+Status runSourceChange(ServerJob &job, const QStringList &before, const QString &change, const QStringList &afterwards)
+{
+    // Only in one request, so that the server restores the setting even if Baton dies.
+    if (!job.instance.version.isMariaDb() || !job.link.isExclusive())
+        return runAll(job, before + QStringList{change} + afterwards);
+    // By default, MariaDB syncs master.info only when the IO thread stops.
+    const QString save = QStringLiteral("SET @baton_sync = @@GLOBAL.sync_master_info");
+    const QString sync = QStringLiteral("SET GLOBAL sync_master_info = 1");
+    const QString restore = QStringLiteral("SET GLOBAL sync_master_info = @baton_sync");
+    const Status done = runAll(job, before + QStringList{save, sync, change, restore} + afterwards);
+    if (!done.ok() && done.error().code == ErrorCode::Refused)
+        (void)job.link.execute(restore);
+    return done;
+}
+
 Duration pauseAfter(Duration waited)
 {
     return std::clamp<Duration>(waited / 50, 2ms, 50ms);
@@ -180,28 +195,22 @@ Status awaitRepointable(ServerJob &job, NewMaster &to, SqlThreadWatch &watch)
     return Done{};
 }
 
-static QStringList changeOfMaster(ServerJob &job, const NewMaster &to)
+Status changeMaster(ServerJob &job, const NewMaster &to, const QStringList &afterwards)
 {
     const ReplicationWords words = changeWordsFor(job);
     const Replication &link = job.instance.replication;
-    const bool byGtid = link.gtidUse != GtidUse::None && to.place.isEmpty();
-    const bool mayGoOn = byGtid && to.delay.isEmpty();
+    const bool mayGoOn = link.gtidUse != GtidUse::None && to.place.isEmpty() && to.delay.isEmpty();
+    const auto whileApplying = [&] {
+        return runSourceChange(job, {words.stopReceiver()}, words.changeMaster(to.master), afterwards);
+    };
     if (mayGoOn && (to.keepsApplying || holdsUnfinished(job)))
-        return {words.stopReceiver(), words.changeMaster(to.master)};
+        return whileApplying();
     if (!mayGoOn)
         (void)dropUnfinished(job);
-    return {words.stopReplication(),
-            to.place.isEmpty() ? words.pointTo(to.master, link.usingGtid, to.delay)
-                               : words.pointAt(to.master, to.place)};
-}
-
-Status changeMaster(ServerJob &job, const NewMaster &to, const QStringList &afterwards)
-{
-    const Status changed = runAll(job, changeOfMaster(job, to) + afterwards);
-    if (!isRefusedForBackup(changed) || !job.instance.usesGtid() || !to.place.isEmpty() || !to.delay.isEmpty())
-        return changed;
-    const ReplicationWords words = changeWordsFor(job);
-    return runAll(job, QStringList{words.stopReceiver(), words.changeMaster(to.master)} + afterwards);
+    const QString change =
+        to.place.isEmpty() ? words.pointTo(to.master, link.usingGtid, to.delay) : words.pointAt(to.master, to.place);
+    const Status changed = runSourceChange(job, {words.stopReplication()}, change, afterwards);
+    return mayGoOn && isRefusedForBackup(changed) ? whileApplying() : changed;
 }
 
 /// For a replica that uses GTID and cannot read its relay log, as after a crash. RESET REPLICA also clears its delay.
@@ -210,10 +219,8 @@ static Status resetRelayLogAndStart(ServerJob &job, const NewMaster &to)
     const Replication &link = job.instance.replication;
     const ReplicationWords words = changeWordsFor(job);
     const QString delay = to.delay.isEmpty() ? QString::number(link.sqlDelay) : to.delay;
-    return runAll(
-        job,
-        QStringList{words.stopReplication(), words.resetRelayLog(), words.pointTo(to.master, link.usingGtid, delay)}
-            + wordsFor(job.instance).start(to.starts));
+    return runSourceChange(job, {words.stopReplication(), words.resetRelayLog()},
+                           words.pointTo(to.master, link.usingGtid, delay), wordsFor(job.instance).start(to.starts));
 }
 
 static Status changeAndStart(ServerJob &job, const NewMaster &to)

@@ -20,6 +20,9 @@ Status executeEither(ServerJob &job, const QString &hung, const QString &plain);
 /// Runs statements one after another; the first error ends it. With the lock baton-change they are one request: the server may go on with
 /// it after Baton has given up, but whoever changes the server next ends that session first.
 Status runAll(ServerJob &job, const QStringList &statements);
+/// Runs `before`, the statement that gives the link another source, and `afterwards`, so that the new source survives a power failure.
+Status runSourceChange(ServerJob &job, const QStringList &before, const QString &change,
+                       const QStringList &afterwards = {});
 
 /// The pause before the next look at an applier that has been awaited for so long. It grows with the wait: the looks cost the server time
 /// that its applier needs.

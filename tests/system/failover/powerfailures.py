@@ -97,6 +97,26 @@ class ReplicaLosesPower(OnDisks):
         self.replica = self.sb.node("n3")
         self.own_disk = self.put_on_disk(self.replica)
 
+    def test_it_keeps_its_new_source(self):
+        self.request("graceful-master-takeover-auto", "n1", "n2")
+        self.baton.suspend()
+        if self.kind.family == "mariadb":
+            self.assertEqual(int(self.replica.value("SELECT @@sync_master_info")), 10000)
+        self.cut_power(self.replica, self.own_disk)
+        self.replica.fault("start")
+        self.assertEqual(servers.source_of(self.replica), self.sb.node("n2").address)
+        self.baton.resume()
+        self.assert_protected("n2")
+
+    def test_as_a_new_master_it_stays_the_master(self):
+        self.request("graceful-master-takeover-auto", "n1", "n3")
+        self.baton.api("disable-global-recoveries")
+        self.cut_power(self.replica, self.own_disk)
+        self.replica.fault("start")
+        self.baton.api("enable-global-recoveries")
+        self.assert_protected("n3")
+        self.wait(lambda: not self.replica.replica_status(), 30, "the master has no source")
+
     def test_its_stored_repair_does_not_hide_its_damaged_relay_log(self):
         with self.sb.writer(rate=50) as writer:
             with servers.root_session(self.sb.node("n2")) as session:
