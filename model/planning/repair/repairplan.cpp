@@ -150,7 +150,9 @@ bool lacksGtidToLeave(const FleetSnapshot &fleet, const PendingRepair &repair, c
 
 Status writeSource(const Change &change, const PendingRepair &repair)
 {
-    const InstanceKey present = change.fleet.keyOf(change.server->instance.replication.master);
+    // The fleet shows a master without the source that is left over on it.
+    const Replication &link = change.server->instance.replication;
+    const InstanceKey present = change.fleet.keyOf(link.master.host.isEmpty() ? link.masterGiven : link.master);
     const auto isPresent = [&](const InstanceKey &one) {
         return change.fleet.keyOf(one) == present || (one.host.isEmpty() && present.host.isEmpty());
     };

@@ -170,6 +170,26 @@ private Q_SLOTS:
         QCOMPARE(site.pictureAfterAMinute(), u"a* b<a c<a"_s);
         QVERIFY2(!site.problems().contains(u"repair"), qPrintable(site.problems()));
     }
+
+    /// The fleet then shows it without that source.
+    void aNewMasterLosesASourceThatReplicatesFromIt()
+    {
+        Site site(DurabilityPolicy::Unmanaged);
+        std::jthread switchover(
+            [&site] { (void)site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s); });
+        QVERIFY(site.awaitBetweenStatements([&site] { return !site.servers.state(u"b"_s).isOn(u"read_only"_s); }));
+        site.servers.cutOffBatonAt(1, 90s);
+        switchover.join();
+        site.servers.with(u"a"_s, [](MemoryServer &old) {
+            old.link.source = {u"b"_s, 3306};
+            old.startReplication(true, true);
+        });
+        QVERIFY(site.service->real.marking.disableGlobalRecoveries(u"dba"_s).ok());
+        VirtualTime::pass(2min);
+        QVERIFY(site.servers.state(u"b"_s).link.exists());
+        QVERIFY(site.service->real.marking.enableGlobalRecoveries(u"dba"_s).ok());
+        QCOMPARE(site.pictureAfterAMinute(), u"a<b b* c<b"_s);
+    }
 };
 
 BATON_TEST(TstLostWrites)
