@@ -61,6 +61,7 @@ Result<std::unique_ptr<Database>> Database::connect(const BackendAddress &addres
     writer->allowCreating(mayCreate);
     BATON_CHECK(writer->open());
     auto reader = std::make_unique<MySqlConnection>(address);
+    reader->allowCreating(mayCreate); // on a member that lags, this waits for the writer's CREATE DATABASE
     reader->reconnectWith(*writer);
     database->m_writer.connection = std::move(writer);
     database->m_reader.connection = std::move(reader);

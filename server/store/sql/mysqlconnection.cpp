@@ -10,6 +10,7 @@
 #include <algorithm>
 #include <errmsg.h>
 #include <poll.h>
+#include <thread>
 
 namespace baton {
 namespace {
@@ -93,8 +94,18 @@ Status MySqlConnection::connectAndCreate()
     if (connected.ok() || !m_mayCreate || connected.error().native != mysqlerror::kUnknownDatabase)
         return connected;
     BATON_CHECK(connect({}));
-    BATON_CHECK(ask(QStringLiteral("create database if not exists %1").arg(quotedName(m_address.database))));
-    return connect(m_address.database);
+    // The same connection goes on, because another may reach a member of a cluster that has not applied the statement yet.
+    // Nodes that start together can be in each other's way.
+    constexpr int kAttempts = 5;
+    const QString name = quotedName(m_address.database);
+    for (int attempt = 1;; ++attempt) {
+        Status made = ask(QStringLiteral("create database if not exists %1").arg(name));
+        made = made.ok() ? ask(QStringLiteral("use %1").arg(name)) : made;
+        if (made.ok() || attempt == kAttempts
+            || (made.error().native != mysqlerror::kUnknownDatabase && !isConflict(made.error())))
+            return made;
+        std::this_thread::sleep_for(attempt * 100ms);
+    }
 }
 
 /// The session as Baton's statements expect it: UTC, strict without the zero-date modes (upstream's tables need that), one state

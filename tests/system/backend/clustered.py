@@ -4,8 +4,13 @@
 
 import concurrent.futures
 import contextlib
+import itertools
 import os
 import pathlib
+import select
+import socket
+import socketserver
+import threading
 import unittest
 
 from harness import ApiError, Baton, groups
@@ -14,6 +19,29 @@ from sandbox import Sandbox, backends, process, programs
 
 from ..stage import OPTIONS
 from .sharing import Pair
+
+
+class Balancer(socketserver.ThreadingTCPServer):
+    """Passes connections on to the members in turn. A login does not find the database `late`, as on a member that lags."""
+
+    daemon_threads = True
+
+    def __init__(self, ports: list[int], late: str) -> None:
+        super().__init__(("127.0.0.1", 0), Balanced)
+        self.ports, self.late = itertools.cycle(ports), late.encode()
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+
+class Balanced(socketserver.BaseRequestHandler):
+    server: Balancer
+
+    def handle(self) -> None:
+        late = self.server.late
+        with contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", next(self.server.ports))) as member:
+            self.request.sendall(member.recv(65536))
+            member.sendall(self.request.recv(65536).replace(late + b"\0", late[:-1] + b"x\0"))
+            while data := (sender := select.select([member, self.request], [], [])[0][0]).recv(65536):
+                (self.request if sender is member else member).sendall(data)
 
 
 class SharedBackend(unittest.TestCase):
@@ -82,6 +110,15 @@ class OnGalera(SharedBackend):
         sandbox = self.servers(nodes=3)
         groups.form_galera(sandbox, sandbox.nodes)
         self.assert_works_on(sandbox)
+
+
+class OnLaggingGalera(SharedBackend):
+    def test_nodes_start_although_a_member_does_not_have_the_database_yet(self):
+        sandbox = self.servers(nodes=3)
+        groups.form_galera(sandbox, sandbox.nodes)
+        balancer = self.enterContext(Balancer([server.port for server in sandbox.nodes], "shared1"))
+        self.addCleanup(balancer.shutdown)
+        self.assert_shared(self.start_at_once([balancer.server_address[1]] * 3, "shared1"), "started")
 
 
 class OnGroupReplication(SharedBackend):
