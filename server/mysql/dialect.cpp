@@ -71,12 +71,17 @@ static QString words(std::initializer_list<const char *> parts)
 }
 
 /// On MariaDB a session variable names the connection for all statements that follow.
+static QString selectConnection(const QString &name)
+{
+    return QStringLiteral("SET SESSION default_master_connection = %1").arg(sqlQuoted(name));
+}
+
 LinkName ReplicationWords::name() const
 {
     if (!m_isNamed)
         return {};
     return m_dialect.family == Flavor::MariaDB
-        ? LinkName{QStringLiteral("SET SESSION default_master_connection = %1; ").arg(sqlQuoted(m_channel)), {}}
+        ? LinkName{selectConnection(m_channel) + u"; "_s, {}}
         : LinkName{{}, QStringLiteral(" FOR CHANNEL %1").arg(sqlQuoted(m_channel))};
 }
 
@@ -158,10 +163,12 @@ QString ReplicationWords::option(const char *name, const QString &value) const
     return QStringLiteral("%1_%2=%3").arg(QString::fromLatin1(m_dialect.change.side), QString::fromLatin1(name), value);
 }
 
-QString ReplicationWords::askHeartbeat() const
+QStringList ReplicationWords::heartbeatStatements() const
 {
     const QString question = QString::fromLatin1(m_dialect.heartbeats.period).replace(u"%1"_s, sqlQuoted(m_channel));
-    return m_dialect.family == Flavor::MariaDB ? named(question) : question;
+    if (m_dialect.family == Flavor::MariaDB && m_isNamed)
+        return {selectConnection(m_channel), question};
+    return {question};
 }
 
 QString ReplicationWords::change(const QStringList &options) const

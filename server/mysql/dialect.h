@@ -144,7 +144,9 @@ public:
     LinkName name() const;
     /// Every change of a link keeps this MASTER_HEARTBEAT_PERIOD, in seconds; empty for the server's default.
     void keepHeartbeat(const QString &period) { m_heartbeat = period; }
-    QString askHeartbeat() const;
+    /// The last of these statements returns the period.
+    QStringList heartbeatStatements() const;
+    QString askHeartbeat() const { return heartbeatStatements().join(u"; "); }
 
     QString stopReceiver() const;
     QString startReceiver() const;

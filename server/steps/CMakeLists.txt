@@ -24,6 +24,7 @@ baton_add_library(baton_steps
     replication/unfinishedtransaction.cpp
     replication/waitingsteps.cpp
     serverjobs.cpp
+    sessions/changelock.cpp
     sessions/clientsessions.cpp
     checks/logintrials.cpp
     replication/masteraddress.cpp

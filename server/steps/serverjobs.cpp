@@ -4,69 +4,59 @@
 
 #include "model/topology/multisource.h"
 #include "server/mysql/servererror.h"
+#include "server/steps/sessions/changelock.h"
 
 namespace baton {
 
-static QString lockQuestion(int seconds)
+void PermittedSession::forgetPrefetched()
 {
-    return QStringLiteral("SELECT GET_LOCK('baton-change', %1) AS is_taken, IS_USED_LOCK('baton-change') AS holder")
-        .arg(seconds);
-}
-
-void PermittedSession::forgetAlong()
-{
-    m_along.clear();
-    m_responses.clear();
-}
-
-/// Ends in an error unless this session has got the lock: 2 is no value of autocommit. NULL would switch it off.
-static QString lockOrFail()
-{
-    return lockQuestion(0)
-        + QStringLiteral("; SET SESSION autocommit = IF(IS_USED_LOCK('baton-change') = CONNECTION_ID(), 1, 2)");
+    m_takesLockNext = false;
+    m_toPrefetch.clear();
+    m_prefetched.clear();
 }
 
 Answer PermittedSession::ask(const QString &statements)
 {
-    if (m_respondedOn == m_session->opened() && m_responses.contains(statements))
-        return m_responses.value(statements);
-    Answer answer = m_along.isEmpty() ? m_session->ask(statements) : askWithAlong(statements);
+    if (m_prefetchedOn == m_session->opened() && m_prefetched.contains(statements))
+        return m_prefetched.value(statements);
+    const bool isAlone = !m_takesLockNext && m_toPrefetch.isEmpty();
+    Answer answer = isAlone ? m_session->ask(statements) : askCombined(statements);
     m_askedWithLock = holdsLock() ? std::optional(std::chrono::steady_clock::now()) : std::nullopt;
     return answer;
 }
 
-Answer PermittedSession::askWithAlong(const QString &statements)
+/// One request with the lock, the queries to prefetch, and `statements`. The server skips everything after a statement that it refuses.
+Answer PermittedSession::askCombined(const QString &statements)
 {
-    const QStringList along = std::exchange(m_along, {});
-    Answer answer = m_session->ask((along + QStringList{statements}).join(u"; "));
-    m_responses.clear();
-    m_respondedOn = m_session->opened();
-    for (const QString &question : along) {
-        const qsizetype count = question.count(u"; ") + 1;
-        const bool isMissing = answer.sets.size() < count;
-        if (isMissing && answer.error && (answer.error->code != ErrorCode::Refused || !m_respondedOn))
-            return {{}, answer.error};
-        if (question == lockOrFail() && (isMissing || !answer.sets.first().flag(u"is_taken"))) {
+    const QStringList lock = std::exchange(m_takesLockNext, false) ? takeChangeLockOrFail() : QStringList();
+    const QList<QStringList> queries = std::exchange(m_toPrefetch, {});
+    QStringList request = lock;
+    for (const QStringList &query : queries)
+        request << query;
+    Answer answer = m_session->ask((request + QStringList{statements}).join(u"; "));
+    m_prefetched.clear();
+    m_prefetchedOn = m_session->opened();
+    const bool isLost = answer.error && (answer.error->code != ErrorCode::Refused || !m_prefetchedOn);
+    if (isLost && answer.sets.size() < request.size())
+        return {{}, answer.error};
+    if (!lock.isEmpty()) {
+        if (answer.sets.size() < lock.size() || !answer.sets.first().flag(u"is_taken")) {
             const Status locked = beginExclusive();
             return locked.ok() ? m_session->ask(statements) : Answer{{}, locked.error()};
         }
-        // The server has skipped everything after a question that it refused.
-        if (isMissing)
+        m_exclusive = m_prefetchedOn;
+        answer.sets.remove(0, lock.size());
+    }
+    for (const QStringList &query : queries) {
+        if (answer.sets.size() < query.size())
             return m_session->ask(statements);
-        if (question == lockOrFail())
-            m_exclusive = m_respondedOn;
-        m_responses.insert(question, {answer.sets.first(count), {}});
-        answer.sets.remove(0, count);
+        m_prefetched.insert(query.join(u"; "), {answer.sets.first(query.size()), {}});
+        answer.sets.remove(0, query.size());
     }
     return answer;
 }
 
-void PermittedSession::askForLockAlong()
-{
-    m_along.prepend(lockOrFail());
-}
-
-bool PermittedSession::hasJustAskedWithLock() const
+bool PermittedSession::isLastReadCurrent() const
 {
     return m_askedWithLock && opened() && *opened() <= *m_askedWithLock
         && std::chrono::steady_clock::now() - *m_askedWithLock < roundTrip() / 4;
@@ -74,7 +64,7 @@ bool PermittedSession::hasJustAskedWithLock() const
 
 Status PermittedSession::execute(const QString &statement)
 {
-    forgetAlong();
+    forgetPrefetched();
     m_askedWithLock.reset();
     if (m_permit)
         BATON_CHECK(m_permit());
@@ -86,29 +76,11 @@ Status PermittedSession::execute(const QString &statement)
 
 Status PermittedSession::beginExclusive(const std::function<bool()> &mayEndHolder)
 {
-    constexpr int kNoSuchThread = 1094;
-    forgetAlong();
-    const auto take = [this](int seconds) { return m_session->ask(lockQuestion(seconds)); };
-    const bool wasOpen = m_session->opened().has_value();
-    Answer answer = take(0);
-    if (wasOpen && answer.error
-        && isConnectionError(answer.error->native)) // an idle connection may have been closed meanwhile
-        answer = take(0);
-    if (!answer.error && !answer.sets.first().flag(u"is_taken")) {
-        if (mayEndHolder && !mayEndHolder())
-            return Error{ErrorCode::Forbidden, QStringLiteral("a plan holds the lock baton-change"), 0};
-        const Status ended = execute(QStringLiteral("KILL %1").arg(answer.sets.first().number(u"holder")));
-        if (!ended.ok() && ended.error().native != kNoSuchThread)
-            return ended.error().within(QStringLiteral("another session holds the lock baton-change"));
-        answer = take(2);
-    }
-    if (answer.error)
-        return *answer.error;
-    if (!answer.sets.first().flag(u"is_taken"))
-        return Error{ErrorCode::Conflict,
-                     QStringLiteral("session %1 holds the lock baton-change, and does not end")
-                         .arg(answer.sets.first().number(u"holder")),
-                     0};
+    forgetPrefetched();
+    m_exclusive.reset();
+    BATON_TRY(isTaken, takeChangeLock(*this, mayEndHolder));
+    if (!isTaken)
+        return Error{ErrorCode::Refused, QStringLiteral("the server has no user locks (GET_LOCK)")};
     m_exclusive = m_session->opened();
     return Done{};
 }
@@ -136,7 +108,7 @@ std::shared_ptr<ServerJob> ServerJobs::take(const InstanceKey &key)
     job->channel.reset();
     job->needsSemiSync = false;
     job->link.endExclusive();
-    job->link.forgetAlong();
+    job->link.forgetPrefetched();
     job->link.permitBy(m_permit);
     return job;
 }

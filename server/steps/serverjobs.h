@@ -39,15 +39,15 @@ public:
     bool holdsLock() const { return m_exclusive && m_exclusive == m_session->opened(); }
     /// Like beginExclusive(), in the next request. If another session has the lock, the server skips the rest of that request, which that
     /// session might block; it is sent again once the lock is taken.
-    void askForLockAlong();
+    void takeLockInNextRequest() { m_takesLockNext = true; }
     /// Whether this connection had the lock in a request that has only just returned, and has changed nothing since.
-    bool hasJustAskedWithLock() const;
+    bool isLastReadCurrent() const;
 
-    /// Sends these questions at the beginning of the next request. Until a statement is executed or the connection changes, ask() then
-    /// returns their responses without a round trip. No question may contain `; ` except between its statements.
-    void askAlong(const QStringList &questions) { m_along << questions; }
-    /// Forgets such questions and their responses.
-    void forgetAlong();
+    /// Sends these queries at the beginning of the next request; each is a list of single statements. Until a statement is executed or the
+    /// connection changes, ask() then returns their results without a round trip.
+    void prefetch(const QList<QStringList> &queries) { m_toPrefetch << queries; }
+    /// Forgets what the next request was to begin with, and the results that were prefetched.
+    void forgetPrefetched();
 
     Answer ask(const QString &statements) override;
     Status execute(const QString &statement) override;
@@ -60,15 +60,16 @@ public:
     std::function<void()> canceller() const override { return m_session->canceller(); }
 
 private:
-    Answer askWithAlong(const QString &statements);
+    Answer askCombined(const QString &statements);
 
     const std::unique_ptr<Session> m_session;
     std::optional<std::chrono::steady_clock::time_point> m_exclusive;     ///< opened() of the connection with the lock
     std::optional<std::chrono::steady_clock::time_point> m_askedWithLock; ///< when the last such request returned
     Permit m_permit;
-    QStringList m_along;
-    QHash<QString, Answer> m_responses;
-    std::optional<std::chrono::steady_clock::time_point> m_respondedOn; ///< opened() of the connection that gave them
+    bool m_takesLockNext = false;
+    QList<QStringList> m_toPrefetch;
+    QHash<QString, Answer> m_prefetched;
+    std::optional<std::chrono::steady_clock::time_point> m_prefetchedOn; ///< opened() of the connection that gave them
 };
 
 /// What works on one server at a time: its own connection, and what was learned of the server.

@@ -13,6 +13,15 @@ static Status checkNotInterrupted()
     return isInterrupted() ? Error{ErrorCode::Conflict, u"Interrupted."_s} : Status(Done{});
 }
 
+/// A remedy is a line for people to paste. A channel's name in it can contain semicolons, and has its quotes doubled.
+static QString lastStatementOf(const QString &line)
+{
+    qsizetype end = line.lastIndexOf(u"; ");
+    while (end > 0 && line.first(end).count(u'\'') % 2 != 0)
+        end = line.lastIndexOf(u"; ", end - 1);
+    return end < 0 ? line : line.mid(end + 2);
+}
+
 RemedyRunner::RemedyRunner(const Call &call, Settings settings, ClusterPtr cluster, Duration observation)
     : m_call(call)
     , m_settings(std::move(settings))
@@ -41,7 +50,7 @@ Status RemedyRunner::execute(const InstanceKey &server, const QStringList &lines
         if (const Result<ResultSet> done = query(server, line); !done) {
             // The last statement of such a line undoes its first.
             if (line.startsWith(u"STOP ") || line.startsWith(u"SET GLOBAL super_read_only=OFF"))
-                (void)query(server, line.section(u"; "_s, -1));
+                (void)query(server, lastStatementOf(line));
             return done.error();
         }
     }

@@ -8,26 +8,27 @@
 namespace baton {
 
 /// What the step is going to ask before it changes the link, if an earlier look has told how.
-static QStringList questionsBefore(const ServerJob &job, StepKind kind)
+static QList<QStringList> queriesBefore(const ServerJob &job, StepKind kind)
 {
     const bool changesSource = kind == StepKind::PointTo || kind == StepKind::DetachMasterHost;
     if (!changesSource || !job.instance.isReplica())
         return {};
-    QStringList questions{wordsFor(job.instance).askHeartbeat(), sourceListQuestion(job.instance)};
-    questions.removeAll(QString());
-    return questions;
+    QList<QStringList> queries{wordsFor(job.instance).heartbeatStatements()};
+    if (const QString sourceList = sourceListQuestion(job.instance); !sourceList.isEmpty())
+        queries << QStringList{sourceList};
+    return queries;
 }
 
 static Status lookWithLock(ServerJob &job, StepKind kind, Extent extent)
 {
     // This step follows one that has waited for the SQL thread. Another look would tell nothing newer.
     if (kind == StepKind::StopReplication && job.memory.extent == extent && !job.instance.isMultiSource()
-        && job.link.hasJustAskedWithLock()) {
+        && job.link.isLastReadCurrent()) {
         job.link.continueExclusive(job.link.opened());
         return Done{};
     }
-    job.link.askForLockAlong();
-    job.link.askAlong(questionsBefore(job, kind));
+    job.link.takeLockInNextRequest();
+    job.link.prefetch(queriesBefore(job, kind));
     BATON_CHECK(job.look(extent));
     if (job.link.holdsLock())
         return Done{};

@@ -39,8 +39,9 @@ constexpr auto kLockingTransactions = "SELECT trx_mysql_thread_id AS id FROM inf
                                       " WHERE trx_rows_modified > 0 OR trx_rows_locked > 0";
 constexpr auto kReadingTransactions =
     "SELECT trx_mysql_thread_id AS id FROM information_schema.innodb_trx WHERE trx_rows_modified = 0";
-constexpr auto kSessions =
-    "SELECT CONNECTION_ID() AS id, SUBSTRING_INDEX(CURRENT_USER(), '@', 1) AS user; SHOW FULL PROCESSLIST";
+const QStringList kSessions{
+    QStringLiteral("SELECT CONNECTION_ID() AS id, SUBSTRING_INDEX(CURRENT_USER(), '@', 1) AS user"),
+    QStringLiteral("SHOW FULL PROCESSLIST")};
 
 /// Shows the rights of all accounts only to an account that may read the schema mysql; to others only their own.
 constexpr auto kPrivileges = "SELECT GRANTEE AS account, MAX(PRIVILEGE_TYPE IN (%1)) AS ignores"
@@ -195,7 +196,7 @@ bool ServerSession::waitsForLock() const
 
 Result<ServerSessions> sessionsOf(Session &session)
 {
-    const Answer answer = session.ask(QString::fromLatin1(kSessions));
+    const Answer answer = session.ask(kSessions.join(u"; "));
     if (answer.error)
         return *answer.error;
     const ResultSet &own = answer.sets.first();
@@ -352,9 +353,9 @@ Result<QStringList> accountsIgnoringReadOnly(Session &session, const ServerVersi
     return names;
 }
 
-QStringList questionsAboutWriters()
+QList<QStringList> queriesAboutWriters()
 {
-    return {QString::fromLatin1(kReadingTransactions), QString::fromLatin1(kSessions), QString::fromLatin1(kSupers)};
+    return {{QString::fromLatin1(kReadingTransactions)}, kSessions, {QString::fromLatin1(kSupers)}};
 }
 
 Result<QStringList> endIdleWriters(Session &session, const ServerVersion &version)

@@ -87,8 +87,8 @@ Result<QStringList> accountsIgnoringReadOnly(Session &session, const ServerVersi
 /// Ends the idle sessions of those accounts, because they could write at any time. Sessions with an open
 /// transaction that has changed nothing, such as backups, are spared. Returns the names of those ended.
 Result<QStringList> endIdleWriters(Session &session, const ServerVersion &version);
-/// What that and endWaitingWriters() ask after their first question, for PermittedSession::askAlong().
-QStringList questionsAboutWriters();
+/// What that and endWaitingWriters() ask after their first question, for PermittedSession::prefetch().
+QList<QStringList> queriesAboutWriters();
 
 struct BlockingSessions {
     QStringList texts;

@@ -178,7 +178,7 @@ QStringList endHeldWriters(ServerJob &job)
 {
     if (!job.holdsWriters)
         return {};
-    job.link.askAlong(questionsAboutWriters());
+    job.link.prefetch(queriesAboutWriters());
     const QStringList idle = endIdleWriters(job.link, job.instance.version).valueOr({});
     return idle + endWaitingWriters(job.link).valueOr({});
 }

@@ -7,6 +7,7 @@ import re
 from sandbox import Sandbox
 
 from .. import servers
+from ..failover.policies import Managed
 from ..stage import OPTIONS, sandbox_name
 from ..switchover.switching import AUTO, Switcher
 
@@ -35,6 +36,21 @@ class ChannelSettings(Switcher):
         self.sb.fault("n2", "start")
         self.wait(lambda: self.said(None, "rejoin", "-i", self.address("n2")).returncode == 0, 30, "n2 rejoins")
         self.assertEqual(self.sb.node("n2").sql(SETTINGS), self.sb.node("n3" if master.name == "n1" else "n1").sql(SETTINGS))
+
+
+class OddChannelName(Managed):
+    flavors = ("mysql84",)
+
+    def prepare(self) -> None:
+        source = self.sb.master
+        change, start = self.kind.attach(source.host, source.port, True, True, *source.binlog_position())[-2:]
+        for node in self.sb.nodes[1:]:
+            node.sql(f"STOP REPLICA; RESET REPLICA ALL; {change} FOR CHANNEL 'east; west'; {start} FOR CHANNEL 'east; west'")
+
+    def test_a_semicolon_in_it_does_not_disturb_a_failover(self):
+        self.sb.fault("n1", "kill9")
+        self.assertTrue(self.baton.wait_recovered("n1")["IsSuccessful"])
+        self.settled()
 
 
 class SecondChannel(Switcher):

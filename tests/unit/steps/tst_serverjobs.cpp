@@ -73,7 +73,7 @@ private Q_SLOTS:
         QVERIFY(!done.ok() && !ran);
     }
 
-    void aQuestionThatWasAskedAlongHoldsUntilSomethingMayHaveChanged()
+    void aPrefetchedResultHoldsUntilSomethingMayHaveChanged()
     {
         const QString early = QStringLiteral("SELECT 1"), main = QStringLiteral("SELECT 2");
         const ResultSet one = oneRow({{QStringLiteral("n"), QStringLiteral("1")}});
@@ -81,7 +81,7 @@ private Q_SLOTS:
             auto made = std::make_unique<ScriptedSession>();
             ScriptedSession &script = made->then({one, ResultSet()}).then({});
             PermittedSession session(std::move(made));
-            session.askAlong({early});
+            session.prefetch({{early}});
             QVERIFY(session.ask(main).sets.first().isEmpty());
             QCOMPARE(session.ask(early).sets.first().number(u"n"), 1);
             QCOMPARE(script.asked(), QStringList{QStringLiteral("SELECT 1; SELECT 2")});
@@ -94,14 +94,26 @@ private Q_SLOTS:
         }
     }
 
-    void aRefusedQuestionThatWasAskedAlongDoesNotFailTheRequest()
+    void aRefusedPrefetchDoesNotFailTheRequest()
     {
         auto made = std::make_unique<ScriptedSession>();
         const ScriptedSession &script = made->then({}, ScriptedSession::error(1142)).then({ResultSet()});
         PermittedSession session(std::move(made));
-        session.askAlong({QStringLiteral("SELECT 1")});
+        session.prefetch({{QStringLiteral("SELECT 1")}});
         QVERIFY(!session.ask(QStringLiteral("SELECT 2")).error);
         QCOMPARE(script.asked().last(), QStringLiteral("SELECT 2"));
+    }
+
+    void aSemicolonInAPrefetchedQueryIsText()
+    {
+        const QString query = QStringLiteral("SELECT 1 FROM channels WHERE name = 'east; west'");
+        auto made = std::make_unique<ScriptedSession>();
+        const ScriptedSession &script = made->then({ResultSet(), lockTaken(1)});
+        PermittedSession session(std::move(made));
+        session.prefetch({{query}});
+        QCOMPARE(session.ask(QStringLiteral("SELECT 2")).sets.size(), 1);
+        QCOMPARE(session.ask(query).sets.size(), 1);
+        QCOMPARE(script.asked().size(), 1);
     }
 
     void theLockCostsNoRequestOfItsOwnIfItIsFree()
@@ -109,7 +121,7 @@ private Q_SLOTS:
         auto made = std::make_unique<ScriptedSession>();
         ScriptedSession &script = made->then({lockTaken(1), ResultSet(), ResultSet()});
         PermittedSession session(std::move(made));
-        session.askForLockAlong();
+        session.takeLockInNextRequest();
         QCOMPARE(session.ask(QStringLiteral("SELECT 2")).sets.size(), 1);
         QCOMPARE(script.asked().size(), 1);
         QVERIFY(session.holdsLock());
@@ -127,7 +139,7 @@ private Q_SLOTS:
                                             .then({lockTaken(1)})
                                             .then({ResultSet()});
         PermittedSession session(std::move(made));
-        session.askForLockAlong();
+        session.takeLockInNextRequest();
         QVERIFY(!session.ask(QStringLiteral("SELECT 2")).error);
         QVERIFY(session.holdsLock());
         QCOMPARE(script.asked().at(2), QStringLiteral("KILL 7"));
