@@ -27,9 +27,11 @@ constexpr auto kUntilNewRights = 1min;
 
 /// Servers may have other defaults. Without autocommit any question to a table leaves a transaction open, in which read_only cannot be
 /// changed (error 1192) and other sessions' writes are not seen. With NO_BACKSLASH_ESCAPES the strings of sqlQuoted() would mean something
-/// else. It is replaced by a comma, since sql_mode may have empty items.
-constexpr auto kUsualSession = "SET SESSION autocommit = 1, sql_mode = REPLACE(@@SESSION.sql_mode,"
-                               " 'NO_BACKSLASH_ESCAPES', ',')";
+/// else. It is replaced by a comma, since sql_mode may have empty items. So they would in a character set such as gbk, which init_connect
+/// can set after the login.
+constexpr auto kUsualSession =
+    "SET SESSION autocommit = 1, sql_mode = REPLACE(@@SESSION.sql_mode, 'NO_BACKSLASH_ESCAPES', ','),"
+    " character_set_client = utf8mb4, character_set_results = utf8mb4, collation_connection = utf8mb4_general_ci";
 
 /// MariaDB, which has no server_uuid, ignores comments for MySQL 5.7 and later.
 constexpr auto kIdentityQuery =

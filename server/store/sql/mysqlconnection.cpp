@@ -72,7 +72,7 @@ Status MySqlConnection::connect(const QString &database)
             QStringLiteral("%1: the server is too old (%2); MySQL 5.6 and MariaDB 10.2 are the oldest that can be "
                            "the backend")
                 .arg(m_address.toString(), m_server.versionText())};
-    return Done{};
+    return prepare();
 }
 
 Error MySqlConnection::connectFailure(const ServerFault &fault)
@@ -109,14 +109,17 @@ Status MySqlConnection::connectAndCreate()
 }
 
 /// The session as Baton's statements expect it: UTC, strict without the zero-date modes (upstream's tables need that), one state
-/// per transaction, locks that give up before the read timeout does, and none held for a node that has fallen silent.
+/// per transaction, locks that give up before the read timeout does, and none held for a node that has fallen silent. It repeats the login's
+/// character set, because init_connect can set another, in which a quote or backslash of mysqlLiteral() would be part of a character.
 Status MySqlConnection::prepare()
 {
     const int patience = std::clamp(m_address.readTimeoutSeconds / 2, 1, 10);
     const QStringList statements = {
         QStringLiteral("set session time_zone = '+00:00', sql_mode = 'STRICT_TRANS_TABLES,ERROR_FOR_DIVISION_BY_ZERO,"
                        "NO_ENGINE_SUBSTITUTION', autocommit = 1, sql_safe_updates = 0, innodb_lock_wait_timeout = %1, "
-                       "lock_wait_timeout = %1, wait_timeout = %2, net_read_timeout = %2")
+                       "lock_wait_timeout = %1, wait_timeout = %2, net_read_timeout = %2, "
+                       "character_set_client = utf8mb4, character_set_results = utf8mb4, "
+                       "collation_connection = utf8mb4_general_ci")
             .arg(patience)
             .arg(std::chrono::ceil<std::chrono::seconds>(kMostSilence).count()),
         QStringLiteral("set session transaction isolation level repeatable read")};
@@ -151,10 +154,7 @@ Status MySqlConnection::open()
     const auto now = std::chrono::steady_clock::now();
     if (m_failure && now < m_lastFailure + kBetweenConnects)
         return *m_failure;
-    Status status = connectAndCreate();
-    if (status.ok())
-        status = prepare();
-    if (!status.ok()) {
+    if (Status status = connectAndCreate(); !status.ok()) {
         m_server.close();
         m_failure = status.error();
         m_lastFailure = std::chrono::steady_clock::now();

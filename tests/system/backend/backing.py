@@ -35,6 +35,13 @@ class OnServer(Kept, Failover):
         except ApiError:
             return False
 
+    def test_text_stays_text_if_init_connect_sets_another_character_set(self):
+        """In gbk, the last byte of this character and a backslash after it are one character."""
+        self.keeper.sql("SET GLOBAL init_connect = 'SET NAMES gbk'")
+        self.baton.restart()
+        self.command("tag", "-i", self.sb.master.address, "-tag", "note=中' is here")
+        self.assertEqual(self.kept("SELECT tag_value FROM database_instance_tags"), [("中' is here",)])
+
     def test_a_failover_is_decided_and_recorded_on_the_server(self):
         with self.sb.writer(rate=50) as writer:
             began = self.sb.fault("n1", "kill9")
