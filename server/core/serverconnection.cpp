@@ -3,6 +3,7 @@
 #include "server/core/serverconnection.h"
 
 #include "server/core/packetrows.h"
+#include "server/core/socketreset.h"
 
 #include <QDir>
 #include <QLibraryInfo>
@@ -242,11 +243,15 @@ std::optional<ServerFault> ServerConnection::open(const ServerLogin &login)
         return fault;
     }
     m_mysql = handleIn<MYSQL>(database->driver()->handle());
+    resetAtClose(socket());
     return std::nullopt;
 }
 
 void ServerConnection::close()
 {
+    // The connector has closed the socket if a request got no response. Otherwise COM_QUIT must arrive, or the server logs a warning.
+    if (socket() >= 0)
+        resetAtClose(socket(), false);
     m_mysql = nullptr;
     if (m_database)
         (*m_database)->close();

@@ -46,6 +46,8 @@ struct ServerLogin {
 /// A connection to a MySQL or MariaDB server, watched or backend, through Qt Sql's driver QMYSQL. In utf8mb4, by TCP;
 /// a path with port 0 is a socket. One thread at
 /// a time, any thread.
+///
+/// A connection that times out, is broken, or ends with the process is reset, so that the kernel does not send its request again.
 class ServerConnection
 {
 public:

@@ -18,7 +18,7 @@ bool PlanRunner::acceptsWritesAllTheSame(const QList<Ended> &ended)
         return false;
     const InstanceKey &successor = m_result.plan.successor;
     const Result<bool> writeable = m_jobs.with<bool>(successor, 1s, [](ServerJob &job) -> Result<bool> {
-        BATON_CHECK(job.look());
+        BATON_CHECK(job.lookWithLock());
         return !job.instance.readOnly;
     });
     if (!writeable.ok() || !*writeable)

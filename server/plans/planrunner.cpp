@@ -291,6 +291,20 @@ void PlanRunner::readSuccessor()
     m_delegate.promotedAt(*binlog);
 }
 
+/// The targets of steps that other steps of the same stage read.
+static QList<InstanceKey> changedWhileRead(const QList<Step> &steps)
+{
+    QList<InstanceKey> keys;
+    for (const Step &step : steps) {
+        const auto readsIt = [&step](const Step &one) {
+            return one.target != step.target && (one.other == step.target || one.by == step.target);
+        };
+        if (step.target.isValid() && std::ranges::any_of(steps, readsIt))
+            keys << step.target;
+    }
+    return keys;
+}
+
 QList<PlanRunner::Ended> PlanRunner::runStage(int index)
 {
     QList<Step> steps = m_result.plan.stages.at(index).steps;
@@ -306,6 +320,8 @@ QList<PlanRunner::Ended> PlanRunner::runStage(int index)
         step.budget = std::min(step.budget, left.value_or(step.budget));
     }
     std::vector<Ended> ended(size_t(steps.size()));
+    const QList<InstanceKey> reserved = changedWhileRead(steps);
+    m_jobs.reserve(reserved);
     // A recovery runs all steps of a stage at once, because clients wait for it.
     const size_t most = m_result.plan.isChange() ? size_t(std::max<qint64>(1, m_policy.mostOperations)) : ended.size();
     for (size_t first = 0; first < ended.size(); first += most) {
@@ -317,6 +333,7 @@ QList<PlanRunner::Ended> PlanRunner::runStage(int index)
         for (std::thread &one : running)
             one.join();
     }
+    m_jobs.unreserve(reserved);
     return {ended.begin(), ended.end()};
 }
 

@@ -15,8 +15,21 @@ void PermittedSession::forgetPrefetched()
     m_prefetched.clear();
 }
 
+static Error givenUp()
+{
+    return {ErrorCode::Timeout, QStringLiteral("its time limit has passed")};
+}
+
+void PermittedSession::giveUp()
+{
+    m_isGivenUp = true;
+    m_cancel();
+}
+
 Answer PermittedSession::ask(const QString &statements)
 {
+    if (m_isGivenUp)
+        return {{}, givenUp()};
     if (m_prefetchedOn == m_session->opened() && m_prefetched.contains(statements))
         return m_prefetched.value(statements);
     const bool isAlone = !m_takesLockNext && m_toPrefetch.isEmpty();
@@ -44,7 +57,7 @@ Answer PermittedSession::askCombined(const QString &statements)
             const Status locked = beginExclusive();
             return locked.ok() ? m_session->ask(statements) : Answer{{}, locked.error()};
         }
-        m_exclusive = m_prefetchedOn;
+        m_exclusive = m_lockedOn = m_prefetchedOn;
         answer.sets.remove(0, lock.size());
     }
     for (const QStringList &query : queries) {
@@ -68,6 +81,8 @@ Status PermittedSession::execute(const QString &statement)
     m_askedWithLock.reset();
     if (m_permit)
         BATON_CHECK(m_permit());
+    if (m_isGivenUp)
+        return givenUp();
     if (m_exclusive && m_exclusive != m_session->opened())
         return Error{ErrorCode::Unreachable,
                      QStringLiteral("the connection was lost, and with it the lock baton-change"), 0};
@@ -79,10 +94,17 @@ Status PermittedSession::beginExclusive(const std::function<bool()> &mayEndHolde
     forgetPrefetched();
     m_exclusive.reset();
     BATON_TRY(isTaken, takeChangeLock(*this, mayEndHolder));
-    if (!isTaken)
-        return Error{ErrorCode::Refused, QStringLiteral("the server has no user locks (GET_LOCK)")};
-    m_exclusive = m_session->opened();
+    m_lacksUserLocks = !isTaken;
+    if (isTaken)
+        m_exclusive = m_lockedOn = m_session->opened();
     return Done{};
+}
+
+Status PermittedSession::releaseLock()
+{
+    m_exclusive.reset();
+    const auto lockedOn = std::exchange(m_lockedOn, {});
+    return lockedOn && lockedOn == m_session->opened() ? releaseChangeLock(*this) : Status(Done{});
 }
 
 Status ServerJob::look(Extent extent)
@@ -100,17 +122,46 @@ Status ServerJob::look(Extent extent)
     return result.error.value_or(Error{ErrorCode::Internal, QStringLiteral("incomplete response"), 0});
 }
 
-std::shared_ptr<ServerJob> ServerJobs::take(const InstanceKey &key)
+Status ServerJob::lookWithLock(Extent extent)
+{
+    link.takeLockInNextRequest();
+    BATON_CHECK(look(extent));
+    if (link.holdsLock() || link.lacksUserLocks())
+        return Done{};
+    // The look has had to reconnect. Its result counts only if the lock came first.
+    BATON_CHECK(link.beginExclusive());
+    return look(extent);
+}
+
+std::shared_ptr<ServerJob> ServerJobs::take(const InstanceKey &key, Work kind)
 {
     const std::lock_guard lock(m_mutex);
     m_inUse << key;
-    const std::shared_ptr<ServerJob> job = m_free.contains(key) ? m_free.take(key) : newJob(key);
+    const bool onlyReads = kind != Work::Step && m_reserved.contains(key);
+    auto &free = onlyReads ? m_freeToRead : m_free;
+    const std::shared_ptr<ServerJob> job = free.contains(key) ? free.take(key) : newJob(key);
+    job->onlyReads = onlyReads;
     job->channel.reset();
-    job->needsSemiSync = false;
+    job->isUnderPolicy = job->needsSemiSync = false;
     job->link.endExclusive();
     job->link.forgetPrefetched();
     job->link.permitBy(m_permit);
     return job;
+}
+
+void ServerJobs::reserve(const QList<InstanceKey> &keys)
+{
+    const std::lock_guard lock(m_mutex);
+    m_reserved << keys;
+}
+
+void ServerJobs::unreserve(const QList<InstanceKey> &keys)
+{
+    const std::lock_guard lock(m_mutex);
+    for (const InstanceKey &key : keys) {
+        m_reserved.removeOne(key);
+        m_freeToRead.remove(key);
+    }
 }
 
 void ServerJobs::permitBy(PermittedSession::Permit permit)
@@ -147,12 +198,12 @@ Duration ServerJobs::roundTripTo(const InstanceKey &key)
     return idle ? idle->link.roundTrip() : m_connect(key, m_options)->roundTrip();
 }
 
-void ServerJobs::give(const InstanceKey &key, std::shared_ptr<ServerJob> job)
+void ServerJobs::give(const InstanceKey &key, const std::shared_ptr<ServerJob> &job)
 {
     const std::lock_guard lock(m_mutex);
     m_inUse.removeOne(key);
     if (job)
-        m_free.insert(key, std::move(job));
+        (job->onlyReads ? m_freeToRead : m_free).insert(key, job);
 }
 
 void ServerJobs::endSessions()

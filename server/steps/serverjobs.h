@@ -24,9 +24,8 @@ public:
     explicit PermittedSession(std::unique_ptr<Session> session) : m_session(std::move(session)) {}
     /// Empty: everything is permitted.
     void permitBy(Permit permit) { m_permit = std::move(permit); }
-    /// Takes the user lock that a session needs to change a server under a durability policy, and ends the session that has it. A
-    /// statement of a former leader, or one that was given up, can then no longer arrive. Until endExclusive(), statements are sent on
-    /// this connection or not at all. If `mayEndHolder` says no, the error is Forbidden.
+    /// Calls takeChangeLock(), so that no request of a former leader, or that was given up, can take effect any more. Until endExclusive(),
+    /// statements are sent on this connection or not at all. It succeeds without the lock on a server that has no user locks.
     Status beginExclusive(const std::function<bool()> &mayEndHolder = {});
     /// The same for a connection that has taken the lock in earlier work; `connection` is its opened().
     void continueExclusive(std::optional<std::chrono::steady_clock::time_point> connection)
@@ -34,9 +33,15 @@ public:
         m_exclusive = connection.value_or(std::chrono::steady_clock::time_point::min());
     }
     void endExclusive() { m_exclusive.reset(); }
+    /// Releases the lock if this connection has taken it, also in earlier work.
+    Status releaseLock();
     bool isExclusive() const { return m_exclusive.has_value(); }
     /// Whether the connection that is open has taken the lock.
     bool holdsLock() const { return m_exclusive && m_exclusive == m_session->opened(); }
+    /// As the last attempt to take the lock has shown.
+    bool lacksUserLocks() const { return m_lacksUserLocks; }
+    /// Breaks the connection, and makes no new one. Any thread.
+    void giveUp();
     /// Like beginExclusive(), in the next request. If another session has the lock, the server skips the rest of that request, which that
     /// session might block; it is sent again once the lock is taken.
     void takeLockInNextRequest() { m_takesLockNext = true; }
@@ -65,6 +70,10 @@ private:
     const std::unique_ptr<Session> m_session;
     std::optional<std::chrono::steady_clock::time_point> m_exclusive;     ///< opened() of the connection with the lock
     std::optional<std::chrono::steady_clock::time_point> m_askedWithLock; ///< when the last such request returned
+    std::optional<std::chrono::steady_clock::time_point> m_lockedOn; ///< as m_exclusive, but it outlasts endExclusive()
+    bool m_lacksUserLocks = false;
+    std::atomic<bool> m_isGivenUp = false;
+    const std::function<void()> m_cancel = m_session->canceller();
     Permit m_permit;
     bool m_takesLockNext = false;
     QList<QStringList> m_toPrefetch;
@@ -81,7 +90,9 @@ struct ServerJob {
     /// that gives the server its place in the topology.
     std::optional<QString> channel;
     bool holdsWriters = false;        ///< this connection has locked all tables: see holdWriters()
+    bool isUnderPolicy = false;       ///< the step belongs to a cluster with a durability policy
     bool needsSemiSync = false;       ///< a durability policy forbids making it writable without semi-sync
+    bool onlyReads = false;           ///< see ServerJobs::reserve()
     std::shared_future<void> opening; ///< of connectAhead()
     /// The links' heartbeat periods by channel, in seconds, once read; an empty text where the server does not tell.
     QHash<QString, QString> heartbeatPeriods;
@@ -92,6 +103,9 @@ struct ServerJob {
 
     /// Reads the server's state, but not which replicas it has; the error says why it could not be read completely.
     Status look(Extent extent = Extent::Brief);
+    /// The same after PermittedSession::beginExclusive(), so that no earlier request changes that state later. It takes one round trip if
+    /// the lock is free.
+    Status lookWithLock(Extent extent = Extent::Brief);
     /// The time of that many round trips to the server.
     Duration roundTrips(int count) const { return count * link.roundTrip(); }
 };
@@ -122,15 +136,20 @@ public:
     {
     }
 
+    enum class Work { Step, Other };
+    /// Until unreserve(), only a step gets the usual connection to these servers. That may have the lock from earlier work, and a step on
+    /// another connection would kill it while it reads for other steps.
+    void reserve(const QList<InstanceKey> &keys);
+    void unreserve(const QList<InstanceKey> &keys);
+
     /// Runs `work` over a connection to the server, on a pool thread, and waits for it at most `budget` and the round trips of a
     /// login. `Reply` travels by value. After that it keeps waiting while `mayGoOn`, if given, is true.
     template<typename Reply>
     Result<Reply> with(const InstanceKey &key, Duration budget, std::function<Result<Reply>(ServerJob &)> work,
-                       const std::function<bool()> &mayGoOn = {})
+                       const std::function<bool()> &mayGoOn = {}, Work kind = Work::Other)
     {
         auto call = std::make_shared<Call<Reply>>();
-        const std::shared_ptr<ServerJob> job = take(key);
-        const std::function<void()> cancel = job->link.canceller();
+        const std::shared_ptr<ServerJob> job = take(key, kind);
         m_pool.post([call, job, work = std::move(work)] {
             if (job->opening.valid())
                 job->opening.wait();
@@ -153,7 +172,7 @@ public:
             return std::move(*call->reply);
         }
         call->isGivenUp = true;
-        cancel();
+        job->link.giveUp();
         give(key, nullptr);
         return Error{ErrorCode::Timeout,
                      QStringLiteral("%1 did not respond within %2").arg(key.toString(), toHumanText(budget)), 0};
@@ -188,9 +207,9 @@ private:
         std::atomic<bool> isGivenUp = false;
     };
     std::shared_ptr<ServerJob> newJob(const InstanceKey &key) const;
-    std::shared_ptr<ServerJob> take(const InstanceKey &key);
+    std::shared_ptr<ServerJob> take(const InstanceKey &key, Work kind);
     /// Ends the use of a connection; `job` is null for one that was broken.
-    void give(const InstanceKey &key, std::shared_ptr<ServerJob> job);
+    void give(const InstanceKey &key, const std::shared_ptr<ServerJob> &job);
 
     const Clock &m_clock;
     WorkerPool &m_pool;
@@ -199,7 +218,8 @@ private:
     const Recall m_recall;
     std::mutex m_mutex;
     PermittedSession::Permit m_permit;
-    QHash<InstanceKey, std::shared_ptr<ServerJob>> m_free;
+    QHash<InstanceKey, std::shared_ptr<ServerJob>> m_free, m_freeToRead;
+    QList<InstanceKey> m_reserved;
     QList<InstanceKey> m_inUse; ///< a server once for each of its connections that works
 };
 

@@ -22,7 +22,6 @@
 #include "server/steps/replication/unfinishedtransaction.h"
 #include "server/steps/replication/waitingsteps.h"
 #include "server/steps/sessions/clientsessions.h"
-#include "server/steps/sessions/waitingcommits.h"
 #include "server/steps/writes/disabledevents.h"
 #include "server/steps/writes/handover.h"
 #include "server/steps/writes/roles.h"
@@ -47,10 +46,9 @@ QJsonObject runningLinks(const Instance &instance)
     return running;
 }
 
-/// Starts them even if they seem to run: a STOP that Baton gave up may still be carried out by the server, and START waits for that.
 Status startLinks(ServerJob &job, const QJsonObject &running)
 {
-    BATON_CHECK(job.look());
+    BATON_CHECK(job.lookWithLock());
     QStringList statements;
     for (auto link = running.constBegin(); link != running.constEnd(); ++link)
         statements << ReplicationWords(job.instance.version, link.key(), true).start(Threads(link.value().toInt()));
@@ -118,9 +116,6 @@ StepOutcome takeBackFetching(ServerJob &job, const QJsonObject &prior)
         if (!closed.ok())
             return failed(closed.error());
     }
-    if (prior.value(u"semiSyncMaster").toBool() && !job.instance.semiSync.masterEnabled)
-        return ended(enableSemiSync(job, job.instance.semiSync.waitForReplicaCount).status,
-                     QStringLiteral("it waits for acknowledgements as before"));
     return {Done{}, QStringLiteral("it keeps what it got")};
 }
 
@@ -375,8 +370,7 @@ StepOutcome carryOut(ServerJob &job, const Task &task)
 {
     const StepRow &row = *rowOf(task.step.kind);
     job.channel = task.step.channel;
-    const DurabilityGuard guard = waitsBehindCommits(task.step.kind) ? DurabilityGuard() : task.options.guard;
-    if (const Status looked = lookBeforeStep(job, row.kind, row.reads, guard); !looked.ok())
+    if (const Status looked = lookBeforeStep(job, row.kind, row.reads, task.options.guard); !looked.ok())
         return failed(looked.error());
     // The caller has timed out: do not change the server now.
     if (task.deadline.passed(task.clock.now()))
@@ -405,7 +399,12 @@ StepOutcome takeBack(ServerJob &job, const Undoing &undoing, const DurabilityGua
     job.channel = undoing.step.channel;
     if (const Status looked = lookBeforeStep(job, row.kind, row.reads, guard); !looked.ok())
         return failed(looked.error());
-    const StepOutcome undone = row.undo(job, undoing);
+    // The step may have been given up within withoutAcknowledgements(). Under a policy, DurabilityKeeper sets semi-sync.
+    const bool lacksSemiSync = !guard && row.undo != takeBackSemiSyncPart
+        && undoing.prior.value(u"semiSyncMaster").toBool() && !job.instance.semiSync.masterEnabled;
+    StepOutcome undone = row.undo(job, undoing);
+    if (undone.status.ok() && lacksSemiSync)
+        undone = ended(enableSemiSync(job, job.instance.semiSync.waitForReplicaCount).status, undone.text);
     // An account that was given with START REPLICA, or whose password has changed, worked only until the IO thread stopped.
     const bool startsIoThread =
         (row.undo == takeBackThreads || row.undo == takeBackMove) && undoing.prior.value(kWasConnected).toBool();
@@ -426,7 +425,8 @@ StepOutcome within(ServerJobs &jobs, const InstanceKey &key, Duration budget,
                    std::function<StepOutcome(ServerJob &)> work, const std::function<bool()> &mayGoOn = {})
 {
     Result<StepOutcome> reply = jobs.with<StepOutcome>(
-        key, budget, [work = std::move(work)](ServerJob &job) -> Result<StepOutcome> { return work(job); }, mayGoOn);
+        key, budget, [work = std::move(work)](ServerJob &job) -> Result<StepOutcome> { return work(job); }, mayGoOn,
+        ServerJobs::Work::Step);
     StepOutcome outcome = reply.ok() ? std::move(reply).value() : failed(reply.error());
     const bool isSilent = !reply.ok() || (!outcome.status.ok() && isLost(outcome.status.error()));
     if (isSilent)

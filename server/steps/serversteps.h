@@ -26,7 +26,7 @@ struct PromotionPoint {
     Coordinates executed;
 };
 
-/// For a step under a durability policy, which takes the server's lock (PermittedSession::beginExclusive()). Called after that with the
+/// For a step under a durability policy. Called once the step has the server's lock (takeChangeLock()), with the
 /// server's state, on the thread that will change it. Returns whether the server may be writable only with semi-sync. After an error
 /// the step is not carried out.
 using DurabilityGuard = std::function<Result<bool>(const Instance &target)>;

@@ -50,14 +50,14 @@ Status pointBackStopped(ServerJobs &jobs, const InstanceKey &replica, const Inst
     logWarning(u"%1 left its dead master %2 for a replication loop; pointing it back"_s.arg(replica.toString(),
                                                                                             master.toString()));
     return jobs.with<Done>(replica, kLoopBudget, [master, &clock = jobs.clock()](ServerJob &job) -> Status {
-        BATON_CHECK(job.look());
+        BATON_CHECK(job.lookWithLock());
         return pointWithoutSourceList(job, {master, Threads::None}, clock, {clock.now() + kLoopBudget}).status;
     });
 }
 
 Status startBothThreads(ServerJob &job)
 {
-    BATON_CHECK(job.look());
+    BATON_CHECK(job.lookWithLock());
     return job.link.execute(wordsFor(job.instance).startReplication());
 }
 

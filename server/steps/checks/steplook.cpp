@@ -4,6 +4,7 @@
 
 #include "server/steps/replication/sourcelist.h"
 #include "server/steps/replication/waitingsteps.h"
+#include "server/steps/sessions/waitingcommits.h"
 
 namespace baton {
 
@@ -27,21 +28,30 @@ static Status lookWithLock(ServerJob &job, StepKind kind, Extent extent)
         job.link.continueExclusive(job.link.opened());
         return Done{};
     }
-    job.link.takeLockInNextRequest();
     job.link.prefetch(queriesBefore(job, kind));
-    BATON_CHECK(job.look(extent));
-    if (job.link.holdsLock())
-        return Done{};
-    // The look has had to reconnect. Its result counts only if the lock came first.
-    BATON_CHECK(job.link.beginExclusive());
-    return job.look(extent);
+    return job.lookWithLock(extent);
+}
+
+/// The holder of the lock may be waiting for the very session that such a step ends.
+static bool endsClientSession(StepKind kind)
+{
+    return kind == StepKind::EndStatement || kind == StepKind::EndSession;
 }
 
 Status lookBeforeStep(ServerJob &job, StepKind kind, Extent extent, const DurabilityGuard &guard)
 {
-    if (!guard)
+    if (waitsBehindCommits(kind) || (endsClientSession(kind) && !guard)) {
+        BATON_CHECK(job.link.releaseLock());
         return job.look(extent);
+    }
     BATON_CHECK(lookWithLock(job, kind, extent));
+    if (!guard)
+        return Done{};
+    if (job.link.lacksUserLocks())
+        return Error{ErrorCode::Refused,
+                     QStringLiteral("%1 has no user locks (GET_LOCK), which a durability policy needs")
+                         .arg(job.instance.key.toString())};
+    job.isUnderPolicy = true;
     BATON_TRY(needsSemiSync, guard(job.instance));
     job.needsSemiSync = needsSemiSync;
     return Done{};

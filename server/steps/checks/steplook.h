@@ -6,7 +6,7 @@
 
 namespace baton {
 
-/// Reads the server's state before a step or its rollback. With a `guard`, it takes the server's lock first, and then calls that.
+/// Reads the server's state before a step or its rollback. It takes the server's lock first, and calls `guard` last, if there is one.
 Status lookBeforeStep(ServerJob &job, StepKind kind, Extent extent, const DurabilityGuard &guard);
 
 } // namespace baton

@@ -259,8 +259,9 @@ StepOutcome changeSemiSync(ServerJob &job, const QString &what)
         job.link.execute(receives ? QStringList{set, words.stopReceiver(), words.startReceiver()}.join(u"; ") : set);
     // MariaDB 10.5 asks for no acknowledgement of a commit that is under way at this moment, and waits for one.
     const Instance &server = job.instance;
-    const bool mayHang = server.version.isMariaDb() && !server.version.isAtLeast(10, 11) && !job.link.isExclusive();
-    if (done.ok() && ofMaster && on && mayHang && !server.readOnly && !server.isReplica() && semiSync.clients > 0)
+    const bool mayHang = server.version.isMariaDb() && !server.version.isAtLeast(10, 11) && !job.isUnderPolicy;
+    if (done.ok() && ofMaster && on && mayHang && !server.readOnly && !server.isReplica() && semiSync.clients > 0
+        && job.link.releaseLock().ok())
         (void)releaseCommits(job);
     return ended(done, text);
 }
@@ -275,7 +276,7 @@ StepOutcome releaseCommits(ServerJob &job)
 StepOutcome endStatement(ServerJob &job, qint64 session)
 {
     // MariaDB would tell the client that its commit has succeeded.
-    if (const Status safe = job.link.isExclusive() ? checkAwaitsNoAcknowledgement(job.link, session) : Status(Done{});
+    if (const Status safe = job.isUnderPolicy ? checkAwaitsNoAcknowledgement(job.link, session) : Status(Done{});
         !safe.ok())
         return failed(safe.error());
     return ended(job.link.execute(QStringLiteral("KILL QUERY %1").arg(session)),

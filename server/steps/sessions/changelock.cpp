@@ -45,6 +45,12 @@ QStringList takeChangeLockOrFail()
     return {lockQuery(0), failUnless(u"IS_USED_LOCK('baton-change') = CONNECTION_ID()"_s)};
 }
 
+Status releaseChangeLock(Session &session)
+{
+    const Answer answer = session.ask(u"SELECT RELEASE_LOCK('baton-change')"_s);
+    return answer.error ? Status(*answer.error) : Status(Done{});
+}
+
 /// 2 is no value of autocommit. NULL would switch it off.
 QString failUnless(const QString &condition)
 {

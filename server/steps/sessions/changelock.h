@@ -18,6 +18,8 @@ Result<bool> takeChangeLock(Session &session, const std::function<bool()> &mayEn
 /// The beginning of a request that takes the lock if it is free. Otherwise the server skips the rest of that request.
 QStringList takeChangeLockOrFail();
 
+Status releaseChangeLock(Session &session);
+
 /// A statement that fails unless `condition` is true, so that the server skips the rest of its request.
 QString failUnless(const QString &condition);
 

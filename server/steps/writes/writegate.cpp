@@ -13,8 +13,8 @@ namespace baton {
 
 Result<Instance> askPeer(ServerJobs &jobs, const Peer &peer)
 {
-    return jobs.with<Instance>(peer.key, peer.mustRespond ? 5s : 1s, [](ServerJob &job) -> Result<Instance> {
-        BATON_CHECK(job.look(Extent::Links));
+    return jobs.with<Instance>(peer.key, peer.mustRespond ? 5s : 1s, [peer](ServerJob &job) -> Result<Instance> {
+        BATON_CHECK(peer.mustRespond ? job.lookWithLock(Extent::Links) : job.look(Extent::Links));
         return job.instance;
     });
 }
@@ -49,7 +49,8 @@ PromotionLock::PromotionLock(ServerJobs &jobs, const QList<Peer> &peers)
     : m_jobs(jobs)
     , m_server(peers.size() > 1 ? peers.first().key : InstanceKey{})
 {
-    select(QStringLiteral("GET_LOCK('baton-promotion', 3)"));
+    // The other Baton kills the session that has baton-change, which would release this lock too.
+    select(QStringLiteral("RELEASE_LOCK('baton-change'), GET_LOCK('baton-promotion', 3)"));
 }
 
 PromotionLock::~PromotionLock()

@@ -41,7 +41,7 @@ private:
     InstanceKey m_server; ///< invalid when there is no lock to release
 };
 
-/// A peer's present role.
+/// A peer's present role. If it may have been promoted, the session that may still carry that request is ended first.
 Result<Instance> askPeer(ServerJobs &jobs, const Peer &peer);
 
 } // namespace baton

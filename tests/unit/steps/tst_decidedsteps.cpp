@@ -323,6 +323,42 @@ private Q_SLOTS:
         QVERIFY(!before.isMariaDb() || !stage.fleet.state(u"a"_s).events.at(u"shop.tidy"_s).isOn());
     }
 
+    void aStepWithoutAPolicyEndsTheSessionOfAnEarlierOne()
+    {
+        ServerStage stage;
+        const auto earlier = stage.fleet.connect({u"b"_s, 3306});
+        QVERIFY(earlier->execute(u"DO GET_LOCK('baton-change', 0)"_s).ok());
+        QVERIFY(stage.run(StepKind::StopReceiver, u"b"_s).status.ok());
+        QCOMPARE(stage.heard(u"b"_s).filter(QRegularExpression(u"^KILL "_s)).size(), 1);
+    }
+
+    void onlyAPolicyNeedsUserLocks()
+    {
+        for (const bool hasPolicy : {false, true}) {
+            ServerStage stage;
+            stage.between = [](const QString &, const QString &request, const std::function<Answer()> &server) {
+                return request.contains(u"GET_LOCK") ? Answer{{}, Error{ErrorCode::Refused, u"not supported"_s, 1235}}
+                                                     : server();
+            };
+            QVERIFY(stage.run(StepKind::FlushLogs, u"b"_s).status.ok()); // connects
+            if (hasPolicy)
+                stage.options.guard = [](const Instance &) { return Result<bool>(false); };
+            QCOMPARE(stage.run(StepKind::StopReceiver, u"b"_s).status.ok(), !hasPolicy);
+        }
+    }
+
+    void aRollbackRestoresTheSemiSyncThatAStepHasSwitchedOffForAMoment()
+    {
+        ServerStage stage;
+        const QString variable =
+            flavorOfRun() == Flavor::MariaDB ? u"rpl_semi_sync_master_enabled"_s : u"rpl_semi_sync_source_enabled"_s;
+        stage.fleet.with(u"b"_s, [&](MemoryServer &b) { b.variables[variable] = u"ON"_s; });
+        QVERIFY(stage.run(StepKind::StopReplication, u"b"_s).status.ok());
+        stage.fleet.with(u"b"_s, [&](MemoryServer &b) { b.variables[variable] = u"OFF"_s; });
+        QVERIFY(stage.undo().status.ok());
+        QVERIFY(stage.fleet.state(u"b"_s).isOn(variable));
+    }
+
     void aCandidateThatHasCaughtUpIsDetachedWithItsRelayLog()
     {
         ServerStage stage;

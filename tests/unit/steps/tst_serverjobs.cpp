@@ -146,6 +146,16 @@ private Q_SLOTS:
         QCOMPARE(script.asked().last(), QStringLiteral("SELECT 2"));
     }
 
+    void workThatWasGivenUpSendsNothingMore()
+    {
+        auto made = std::make_unique<ScriptedSession>();
+        const ScriptedSession &script = *made;
+        PermittedSession session(std::move(made));
+        session.giveUp();
+        QVERIFY(!session.beginExclusive().ok() && !session.execute(QStringLiteral("DO 1")).ok());
+        QCOMPARE(script.asked(), QStringList());
+    }
+
     void bringsTheReply()
     {
         Bench b;
@@ -195,6 +205,18 @@ private Q_SLOTS:
         QVERIFY(b.mark(kA, 7).ok());
         QCOMPARE(b.markOf(kA), 7u);
         QCOMPARE(b.markOf(kB), 0u);
+    }
+
+    void onlyAStepGetsAConnectionThatIsReserved()
+    {
+        Bench b;
+        QVERIFY(b.mark(kA, 7).ok());
+        b.jobs.reserve({kA});
+        QCOMPARE(b.markOf(kA), 0u);
+        const auto read = [](ServerJob &job) -> Result<quint32> { return job.instance.serverId; };
+        QCOMPARE(b.jobs.with<quint32>(kA, 20s, read, {}, ServerJobs::Work::Step).valueOr(0), 7u);
+        b.jobs.unreserve({kA});
+        QCOMPARE(b.markOf(kA), 7u);
     }
 
     void aFailedJobKeepsItsSeat()
