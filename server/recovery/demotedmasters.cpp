@@ -37,6 +37,7 @@ void DemotedMasters::replaced(const ServerPtr &master, bool is)
 void DemotedMasters::look(const Cluster &cluster, bool isOurs, Mono now)
 {
     for (const ServerPtr &server : cluster.servers) {
+        examine(*server, isOurs);
         switch (wishFor(cluster, *server, isOurs, now)) {
         case Wish::Nothing: break;
         case Wish::Guard: begin(server); break;
@@ -44,6 +45,28 @@ void DemotedMasters::look(const Cluster &cluster, bool isOurs, Mono now)
         case Wish::Release: release(server->key()); break;
         }
     }
+}
+
+/// Asks the backend once for each server that a recovery has lost. A former leader may have tried to promote it.
+void DemotedMasters::examine(const Server &server, bool isOurs)
+{
+    const InstanceKey &key = server.key();
+    {
+        const std::lock_guard lock(m_mutex);
+        if (!isOurs || !isLostInRecovery(server.marks)) {
+            m_isInDoubt.remove(key);
+            return;
+        }
+        if (m_isInDoubt.contains(key))
+            return;
+        m_isInDoubt.insert(key, false);
+    }
+    m_post([this, key] {
+        const bool isInDoubt = m_work.isPromotionInDoubt(key);
+        const std::lock_guard lock(m_mutex);
+        if (m_isInDoubt.contains(key))
+            m_isInDoubt[key] = isInDoubt;
+    });
 }
 
 /// Whether a server has to be made read-only; filters for recoveries do not matter. A server that was seen read-only
@@ -69,6 +92,12 @@ DemotedMasters::Wish DemotedMasters::wishFor(const Cluster &cluster, const Serve
         if (harmless != m_harmless.cend() && (!isOurs || now - *harmless > kMarked))
             m_harmless.erase(harmless);
         return m_closing.remove(key) ? Wish::Release : Wish::Nothing;
+    }
+    if (m_isInDoubt.value(key)) {
+        if (m_closing.contains(key))
+            return Wish::Nothing;
+        m_closing.insert(key, {});
+        return Wish::Guard;
     }
     const bool follows = server.instance.isReplica() && server.instance.readOnly;
     if (answers && follows && !isFormerMasterAlone(server)) { // which can have a detached source
@@ -111,6 +140,7 @@ void DemotedMasters::forgetOthersThan(const FleetSnapshot &fleet)
             m_replaced.remove(key);
             m_harmless.remove(key);
         }
+        m_isInDoubt.removeIf([&fleet](const auto &one) { return !fleet.find(one.key()); });
     }
     for (const InstanceKey &key : std::as_const(forgotten))
         release(key);
@@ -169,6 +199,8 @@ void DemotedMasters::closed(const InstanceKey &key)
     m_replaced.remove(key);
     m_closing.remove(key);
     m_harmless.insert(key, now);
+    if (m_isInDoubt.contains(key))
+        m_isInDoubt[key] = false;
 }
 
 /// The finding always gives the reason; the log does so every ten minutes at most.

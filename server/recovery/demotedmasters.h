@@ -19,6 +19,8 @@ public:
     virtual ~DemotedMasterWork() = default;
     /// Whether the server may take writes by the record: it is a replica that a recovery lost, or a master in office.
     virtual bool isHarmless(const Server &demoted) const = 0;
+    /// Whether a plan has given up promoting it, so that it may still become writable. It is then treated as an old master.
+    virtual bool isPromotionInDoubt(const InstanceKey &server) const = 0;
     /// Begins to make it read-only, even while it is away. That goes on until it holds or the guard is finished.
     virtual std::unique_ptr<MasterGuard> guard(const ServerPtr &demoted, MasterGuard::Callbacks callbacks) const = 0;
     /// Records that it was made read-only, and which transactions it has that its successor lacks.
@@ -62,6 +64,7 @@ public:
 private:
     enum class Wish { Nothing, Guard, Record, Release };
     Wish wishFor(const Cluster &cluster, const Server &server, bool isOurs, Mono now);
+    void examine(const Server &server, bool isOurs);
     void begin(const ServerPtr &demoted);
     void startGuard(const ServerPtr &demoted);
     std::shared_ptr<MasterGuard> takeGuard(const InstanceKey &key);
@@ -76,8 +79,10 @@ private:
         QString why; ///< empty while there is none
         InstanceKey successor;
     };
-    mutable std::mutex m_mutex;                                ///< guards what follows
-    QSet<InstanceKey> m_replaced;                              ///< by this process, and not seen since
+    mutable std::mutex m_mutex;   ///< guards what follows
+    QSet<InstanceKey> m_replaced; ///< by this process, and not seen since
+    /// The servers that a recovery has lost: whether a guard has yet to end a promotion in doubt. No probe can show that.
+    QHash<InstanceKey, bool> m_isInDoubt;
     QHash<InstanceKey, Hindrance> m_closing;                   ///< servers that are being made read-only
     QHash<InstanceKey, Mono> m_harmless;                       ///< when demoted masters were seen read-only
     QHash<InstanceKey, std::shared_ptr<MasterGuard>> m_guards; ///< those that are over stay until the next one

@@ -16,6 +16,7 @@
 #include "server/recovery/recoverer.h"
 #include "server/recovery/recoveryrecord.h"
 #include "server/steps/replication/waitingsteps.h"
+#include "server/steps/sessions/changelock.h"
 #include "server/steps/sessions/clientsessions.h"
 #include "server/steps/writes/disabledevents.h"
 #include "server/steps/writes/endwriting.h"
@@ -103,8 +104,27 @@ Status Recoverer::cutOff(const InstanceKey &master) const
 bool Recoverer::isHarmless(const Server &demoted) const
 {
     // Lost replicas bear the same mark as replaced masters. A co-master that was replaced is a replica as well, but may take writes.
-    const bool isLostReplica = demoted.instance.isReplica() && !wasReplacedLast(demoted.key());
+    const bool isLostReplica =
+        demoted.instance.isReplica() && !wasReplacedLast(demoted.key()) && !isPromotionInDoubt(demoted.key());
     return !isFenced(demoted.marks) && (isLostReplica || wasPromotedLast(demoted.key()));
+}
+
+bool Recoverer::isPromotionInDoubt(const InstanceKey &server) const
+{
+    return m_parts.plans.isPromotionInDoubt(server).valueOr(false);
+}
+
+/// Ends the session that may still make the server writable. A plan that works there has done that already, and keeps its own session.
+Status Recoverer::endGivenUpRequests(const InstanceKey &key, Session &link) const
+{
+    const auto isOfNoPlan = [&] {
+        return isPromotionInDoubt(key) || !activityOf(m_parts.plans.runningPlans().valueOr({}), key).mayChange(key);
+    };
+    const Result<bool> taken = takeChangeLock(link, isOfNoPlan);
+    if (taken.valueOr(false))
+        (void)releaseChangeLock(link);
+    // A fence must not depend on more. A killed session that does not end is within a long statement, and runs no further one.
+    return !taken.ok() && isConnectionError(taken.error().native) ? taken.error() : Status(Done{});
 }
 
 std::unique_ptr<MasterGuard> Recoverer::guard(const ServerPtr &demoted, MasterGuard::Callbacks callbacks) const
@@ -129,6 +149,7 @@ Result<WritingEnded> Recoverer::close(const Server &demoted, Session &link, cons
     const bool follows = demoted.instance.isReplica() && !demoted.isCoMaster && !isLostInRecovery(demoted.marks);
     if (follows && !byHand) {
         BATON_CHECK(link.open());
+        BATON_CHECK(endGivenUpRequests(demoted.key(), link));
         // A lost response does not show that it is writable. The guard tries again at once.
         const Answer state = link.ask(QStringLiteral("SELECT @@GLOBAL.read_only AS read_only"));
         if (state.error && isConnectionError(state.error->native))
@@ -139,9 +160,15 @@ Result<WritingEnded> Recoverer::close(const Server &demoted, Session &link, cons
         if (isReadOnly || !isWrittenAbove(demoted.key()) || wasPromotedLast(demoted.key()))
             return WritingEnded{demoted.instance, QStringLiteral("left as it is"), false};
     }
-    BATON_TRY(ended,
-              endWriting(link, demoted.instance, m_parts.connect(demoted.key(), withShortTimeout(settings->link)),
-                         settings->policy.useSuperReadOnly, inTheWay));
+    const auto fence = [&] {
+        return endWriting(link, demoted.instance, m_parts.connect(demoted.key(), withShortTimeout(settings->link)),
+                          settings->policy.useSuperReadOnly, inTheWay);
+    };
+    BATON_TRY(ended, fence());
+    // Only now, because the fence races with the clients of a server that has just started.
+    BATON_CHECK(endGivenUpRequests(demoted.key(), link));
+    if (!saysReadOnly(link))
+        BATON_CHECK(fence());
     // read_only does not wait for a client that is idle in a transaction, and ProxySQL keeps its connection.
     if (!byHand)
         ended.text = endOpenTransactions(link, IdleReaders::Ended, ended.text);
@@ -285,7 +312,7 @@ void Recoverer::reopen(const InstanceKey &key) const
     }
     const auto done =
         jobs.with<Done>(key, kBudget, [gate = WriteGate(jobs, key, peers)](ServerJob &job) -> Result<Done> {
-            BATON_CHECK(job.look());
+            BATON_CHECK(job.lookWithLock());
             BATON_CHECK(gate.makeWritable(job));
             if (const Status events = resumeEvents(job); !events.ok())
                 logWarning(QStringLiteral("A scheduled event of %1 stays off: %2")

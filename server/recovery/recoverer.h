@@ -93,6 +93,7 @@ public:
     /// The same, and it was not attached to another master since: it may have writes that no other server has. Blocks; any thread.
     bool standsReplaced(const InstanceKey &key) const;
     bool isHarmless(const Server &demoted) const override;
+    bool isPromotionInDoubt(const InstanceKey &server) const override;
     std::unique_ptr<MasterGuard> guard(const ServerPtr &demoted, MasterGuard::Callbacks callbacks) const override;
     void recordClosed(const InstanceKey &demoted, const WritingEnded &ended) const override;
     void recordFound(const Server &demoted) const override;
@@ -142,6 +143,7 @@ private:
     std::shared_ptr<ServerJobs> serverJobs();
     void noteReceiverTest(const InstanceKey &replica, const Status &restarted, bool wasConnected) const;
     ServerPtr asNow(const InstanceKey &key) const;
+    Status endGivenUpRequests(const InstanceKey &key, Session &link) const;
     bool isWrittenAbove(const InstanceKey &key) const;
     std::optional<Recovery> lastRecoveryOf(const InstanceKey &key) const;
     std::optional<Recovery> endedRecoveryOf(const InstanceKey &key) const;

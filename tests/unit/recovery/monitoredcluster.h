@@ -25,6 +25,7 @@ public:
     void prepareRecovery(const ClusterPtr &, const InstanceKey &) override {}
     void testReceiver(const ClusterPtr &, const InstanceKey &replica) override { note(u"restart", replica.host); }
     bool isHarmless(const Server &) const override { return harmless; }
+    bool isPromotionInDoubt(const InstanceKey &) const override { return inDoubt; }
     std::unique_ptr<MasterGuard> guard(const ServerPtr &demoted, MasterGuard::Callbacks callbacks) const override
     {
         note(u"guard", demoted->key().host);
@@ -52,6 +53,7 @@ public:
     InstanceKey successor;
     bool haveClosed = false; ///< the guards have made their servers read-only
     bool harmless = false;   ///< by the records every server may take writes
+    bool inDoubt = false;    ///< a plan has given up promoting each server
     /// The servers that were recorded as made read-only.
     QStringList closed() const { return m_closed; }
 

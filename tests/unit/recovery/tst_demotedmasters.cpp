@@ -102,6 +102,21 @@ private Q_SLOTS:
             },
             false);
         row(
+            "a candidate that is away, and whose promotion a former process gave up",
+            [](Returned &r) {
+                replicates(r.marked().story.server(kOld).instance, true);
+                r.story.fails(kOld);
+                r.actions.inDoubt = true;
+            },
+            true);
+        row(
+            "such a candidate that is read-only so far",
+            [](Returned &r) {
+                replicates(r.marked().story.server(kOld).instance, true);
+                r.actions.inDoubt = true;
+            },
+            true);
+        row(
             "a lost replica that is away",
             [](Returned &r) {
                 replicates(r.marked().story.server(kOld).instance, true);
@@ -462,7 +477,7 @@ private Q_SLOTS:
         demoted.look(room.marked().story.cluster(), true, room.story.now());
         room.story.server(kOld).marks.downtime.reset();
         demoted.look(room.story.cluster(), true, room.story.now());
-        QCOMPARE(waiting.size(), 2);
+        QCOMPARE(waiting.size(), 3);
         for (const auto &job : std::as_const(waiting))
             job();
         QVERIFY(!room.actions.isGuarding(keyOf(kOld)));
