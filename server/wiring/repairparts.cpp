@@ -4,6 +4,7 @@
 #include "model/planning/repair/repairplan.h"
 #include "server/background/housekeeping/historyimport.h"
 #include "server/steps/replication/tending.h"
+#include "server/steps/sessions/changelock.h"
 #include "server/wiring/services.h"
 
 namespace baton {
@@ -31,16 +32,26 @@ std::optional<Status> rebuildOldMaster(Services &services, const InstanceKey &fo
     return end.plan.stages.isEmpty() ? std::nullopt : std::optional(end.status);
 }
 
-Result<bool> reviewRepair(Services &services, const InstanceKey &server, const QString &nodeHost)
+Result<bool> reviewRepair(Services &services, const InstanceKey &server, Session &link, const QString &nodeHost)
 {
     BATON_TRY(stored, services.plans.recordOf(server));
     // A running plan passes through states that would make the repair look obsolete.
     const auto isFree = [&] { return services.plans.areFree({server, stored.record.repair->master}).ok(); };
     if (!stored.record.repair || !services.plans.storesRepairs() || !isFree())
         return false;
-    BATON_TRY(plan, services.changes.preview(automaticOrder(Orderer::Baton, kRepairCommand.toString(), server)));
-    if (!plan.stages.isEmpty())
-        return true;
+    const auto isDue = [&]() -> Result<bool> {
+        BATON_TRY(plan, services.changes.preview(automaticOrder(Orderer::Baton, kRepairCommand.toString(), server)));
+        return !plan.stages.isEmpty();
+    };
+    if (const Result<bool> due = isDue(); !due.ok() || *due)
+        return due;
+    // A statement that the plan gave up, such as a STOP REPLICA that waits for the SQL thread, can still make the repair necessary.
+    if (const Result<bool> locked = takeChangeLock(link, isFree); !locked.ok()) {
+        const bool isHeld = locked.error().code == ErrorCode::Conflict || locked.error().code == ErrorCode::Forbidden;
+        return isHeld ? Result<bool>(false) : locked;
+    }
+    if (const Result<bool> due = isDue(); !due.ok() || *due)
+        return due;
     if (isFree())
         BATON_CHECK(changeRecords(services.decisionLog, nodeHost, services.clock.wall(), {withRepair(stored, {})}));
     return false;
@@ -60,7 +71,10 @@ Repairer::Parts Services::repairParts(const QString &nodeHost)
             },
             [this](const InstanceKey &former) { return rebuildOldMaster(*this, former); },
             [this](const InstanceKey &replica) { return recoverer.standsReplaced(replica); },
-            [this, nodeHost](const InstanceKey &server) { return reviewRepair(*this, server, nodeHost); },
+            [this, nodeHost](const InstanceKey &server) {
+                constexpr int kTimeoutSeconds = 5; // more than takeChangeLock() waits
+                return reviewRepair(*this, server, *connect(server, kTimeoutSeconds), nodeHost);
+            },
             [this](const InstanceKey &replica) {
                 ServerJob job(replica, quickLink(replica));
                 return hasDamagedRelayLog(job);

@@ -25,7 +25,7 @@ public:
         std::function<std::optional<Status>(const InstanceKey &)> rebuild;
         /// Whether its newest recovery replaced it.
         std::function<bool(const InstanceKey &)> wasReplaced;
-        /// Deletes its PendingRepair if nothing is left of it. Returns whether a plan can do the rest now.
+        /// Deletes its PendingRepair if nothing is left of it, and no earlier statement can still change that. Returns whether a plan can do the rest now.
         std::function<Result<bool>(const InstanceKey &)> reviewRepair;
         std::function<Result<bool>(const InstanceKey &)> hasDamagedRelayLog;
     };

@@ -10,6 +10,7 @@ from harness.slowlink import SlowLink
 from sandbox import process
 
 from .. import servers
+from ..stage import Scenario
 from .killing import Failover
 
 LIMIT = process.HANG_LIMIT
@@ -80,3 +81,27 @@ class LatePromotion(Failover):
         self.link.deliver()
         self.assertFalse(servers.writeable(candidate))
         candidate.sql("SET GLOBAL read_only = OFF")
+
+
+class LateStop(Scenario):
+    """STOP REPLICA waits for a statement that the SQL thread applies, for longer than its step may take."""
+
+    nodes, flavors = 2, ("mysql84",)
+
+    def test_replication_is_started_after_the_stop_has_completed(self):
+        replica = self.sb.node("n2")
+        self.sb.master.sql("CREATE TABLE test_baton.slow (id INT PRIMARY KEY); CREATE FUNCTION test_baton.slowly() RETURNS INT "
+                           "DETERMINISTIC BEGIN WHILE @@GLOBAL.long_query_time = 77 DO DO SLEEP(0.2); END WHILE; RETURN 1; END")
+        replica.sql("SET GLOBAL long_query_time = 77")
+        self.sb.master.sql("SET SESSION binlog_format = STATEMENT; INSERT INTO test_baton.slow VALUES (test_baton.slowly())")
+        self.wait(lambda: replica.sql("SELECT ID FROM information_schema.PROCESSLIST WHERE STATE = 'User sleep'"), LIMIT,
+                  "n2 does not apply the statement")
+        self.said(1, "restart-replica", "-i", replica.address)
+        self.assertTrue(replica.sql("SELECT ID FROM information_schema.PROCESSLIST WHERE INFO LIKE 'STOP %'"))
+        self.holds_for(8, self.has_repair, "the repair is dropped while the STOP can still take effect")
+        replica.sql("SET GLOBAL long_query_time = DEFAULT")
+        self.wait(lambda: not self.has_repair(), LIMIT, "the repair does not end")
+        self.assertTrue(servers.follows(replica, self.sb.master))
+
+    def has_repair(self) -> bool:
+        return bool(self.store("""SELECT 1 FROM kv_store WHERE store_key LIKE 'baton/records/%' AND store_value LIKE '%"repair"%'"""))

@@ -82,6 +82,21 @@ private Q_SLOTS:
         VirtualTime::pass(30s);
         QCOMPARE(site.servers.mostWriters(), 1);
     }
+
+    void aStopThatOutlastsItsStepIsRepaired()
+    {
+        PolicySite site(DurabilityPolicy::Unmanaged);
+        VirtualTime::pass(10s);
+        site.servers.with(u"c"_s, [](MemoryServer &c) {
+            c.lag = 50s;
+            c.isInLongStatement = true;
+        });
+        QCOMPARE(site.servers.write(u"a"_s), 1);
+        QVERIFY(!site.service->make(u"restart-replica"_s, u"c"_s).isEmpty());
+        QVERIFY(site.servers.state(u"c"_s).link.isStopping());
+        VirtualTime::pass(2min);
+        QCOMPARE(site.servers.picture(), u"a* b<a c<a"_s);
+    }
 };
 
 BATON_TEST(TstLateRequests)
