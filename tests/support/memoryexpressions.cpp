@@ -91,7 +91,11 @@ private:
     {
         static const QRegularExpression kIsNull(u"^(.*) IS (NOT )?NULL$"_s);
         static const QRegularExpression kLiteral(uR"(^(\d+|'([^']|'')*')$)"_s);
-        static const QRegularExpression kCall(uR"(^(IF|CONNECTION_ID|\w+_LOCK)\((.*)\)$)"_s);
+        static const QRegularExpression kCall(uR"(^(IF|SLEEP|CONNECTION_ID|\w+_LOCK)\((.*)\)$)"_s);
+        static const QRegularExpression kSessionIs(
+            uR"(^EXISTS \(SELECT 1 FROM information_schema.PROCESSLIST WHERE ID = (\d+) AND STATE LIKE '([^']*)'(?: AND TIME <= (\d+))?\)$)"_s);
+        if (const auto session = kSessionIs.match(expression); session.hasMatch())
+            return truth(hasSession(session.captured(1), session.captured(2), session.captured(3)));
         if (const QStringList sides = splitSql(expression, u'='); sides.size() == 2) {
             BATON_TRY(left, evaluate(sides.first()));
             BATON_TRY(right, evaluate(sides.last()));
@@ -114,10 +118,32 @@ private:
         return answer.error ? Result<Value>(*answer.error) : answer.sets.first().first();
     }
 
+    bool hasSession(const QString &id, QString state, const QString &mostSeconds) const
+    {
+        const QRegularExpression like(QRegularExpression::anchoredPattern(state.replace(u'%', u".*"_s)));
+        const ResultSet list = processListOf(m_server, m_others);
+        for (qsizetype row = 0; row < list.size(); ++row) {
+            if (list.text(u"Id", row) == id && like.match(list.text(u"State", row)).hasMatch())
+                return mostSeconds.isEmpty() || list.number(u"Time", row) <= mostSeconds.toInt();
+        }
+        return false;
+    }
+
+    Result<Value> sleep(double seconds)
+    {
+        const SteadyTime end = m_session.since + std::chrono::milliseconds(qRound(1000 * seconds));
+        if (steadyNow() >= end)
+            return truth(false);
+        m_due = std::min(m_due, end);
+        return errorOf(kWaits, u"User sleep"_s);
+    }
+
     Result<Value> call(const QString &function, const QStringList &arguments)
     {
         if (function == u"CONNECTION_ID")
             return Value(QString::number(m_session.id));
+        if (function == u"SLEEP")
+            return sleep(arguments.value(0).toDouble());
         BATON_TRY(first, evaluate(arguments.value(0)));
         if (function == u"IF")
             return evaluate(arguments.value(isTrue(first) ? 1 : 2));
