@@ -10,6 +10,7 @@
 #include "server/steps/replication/draining.h"
 #include "server/steps/replication/waitingsteps.h"
 #include "server/steps/sessions/clientsessions.h"
+#include "server/steps/sessions/waitingcommits.h"
 
 #include <QRegularExpression>
 #include <thread>
@@ -275,12 +276,13 @@ StepOutcome releaseCommits(ServerJob &job)
 
 StepOutcome endStatement(ServerJob &job, qint64 session)
 {
-    // MariaDB would tell the client that its commit has succeeded.
-    if (const Status safe = job.isUnderPolicy ? checkAwaitsNoAcknowledgement(job.link, session) : Status(Done{});
-        !safe.ok())
-        return failed(safe.error());
-    return ended(job.link.execute(QStringLiteral("KILL QUERY %1").arg(session)),
-                 QStringLiteral("the statement of session %1 is ended").arg(session));
+    QStringList request{QStringLiteral("KILL QUERY %1").arg(session)};
+    if (job.isUnderPolicy) { // MariaDB would tell the client that its commit has succeeded
+        if (const Status safe = checkAwaitsNoAcknowledgement(job.link, session); !safe.ok())
+            return failed(safe.error());
+        request.prepend(failIfAwaitsAcknowledgement(session));
+    }
+    return ended(runAll(job, request), QStringLiteral("the statement of session %1 is ended").arg(session));
 }
 
 StepOutcome startReplication(ServerJob &job, const Step &step, const Clock &clock, Deadline deadline)

@@ -90,12 +90,7 @@ bool changesTables(const ServerSession &one)
 
 bool isClosing(const ServerSessions &sessions)
 {
-    static const QRegularExpression kClose(QStringLiteral("SET GLOBAL.*read_only"),
-                                           QRegularExpression::CaseInsensitiveOption
-                                               | QRegularExpression::DotMatchesEverythingOption);
-    return std::any_of(sessions.list.cbegin(), sessions.list.cend(), [](const ServerSession &one) {
-        return one.waitsForLock() && kClose.match(one.statement).hasMatch();
-    });
+    return std::ranges::any_of(sessions.list, waitsToSetReadOnly);
 }
 
 /// The sessions of clients, without the server's own and those of Baton's account. Sessions that wait for a semi-sync acknowledgement come
@@ -178,6 +173,14 @@ Status killSession(Session &session, qint64 id)
 bool awaitsAcknowledgement(const ServerSession &one)
 {
     return one.state.startsWith(u"Waiting for semi-sync", Qt::CaseInsensitive);
+}
+
+bool waitsToSetReadOnly(const ServerSession &one)
+{
+    static const QRegularExpression kSetReadOnly(QStringLiteral("SET GLOBAL.*read_only"),
+                                                 QRegularExpression::CaseInsensitiveOption
+                                                     | QRegularExpression::DotMatchesEverythingOption);
+    return one.waitsForLock() && kSetReadOnly.match(one.statement).hasMatch();
 }
 
 bool ServerSession::isServersOwn() const

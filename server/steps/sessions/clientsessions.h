@@ -19,6 +19,8 @@ struct ServerSession {
 };
 
 bool awaitsAcknowledgement(const ServerSession &one);
+/// While such a statement waits, no new write can begin.
+bool waitsToSetReadOnly(const ServerSession &one);
 
 /// Sends KILL without any check. A session that has ended by itself meanwhile counts as ended.
 Status killSession(Session &session, qint64 id);

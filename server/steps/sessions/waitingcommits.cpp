@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/sessions/waitingcommits.h"
 
+#include "server/mysql/dialect.h"
 #include "server/steps/replication/tending.h"
+#include "server/steps/sessions/changelock.h"
 #include "server/steps/sessions/clientsessions.h"
 
 #include <thread>
@@ -33,6 +35,13 @@ bool mayBeCommitting(const ServerSession &one)
         && one.user != u"unauthenticated user";
 }
 
+/// A condition for failUnless().
+QString sessionIs(qint64 id, const QString &condition)
+{
+    return u"EXISTS (SELECT 1 FROM information_schema.PROCESSLIST WHERE ID = %1 AND %2)"_s.arg(QString::number(id),
+                                                                                               condition);
+}
+
 } // namespace
 
 bool waitsBehindCommits(StepKind kind)
@@ -41,16 +50,34 @@ bool waitsBehindCommits(StepKind kind)
     return kind == FlushLogs || kind == PurgeLogs || kind == InjectEmpty || kind == ReleaseCommits;
 }
 
-Status disconnectCommittingClients(Session &session, const ServerVersion &version)
+Status releaseKilledCommits(Session &session, const Instance &master, int patienceSeconds)
 {
-    BATON_CHECK(checkNoXProtocolClient(session, version));
+    BATON_CHECK(checkNoXProtocolClient(session, master.version));
     BATON_TRY(sessions, sessionsOf(session));
+    const auto fence = std::ranges::find_if(sessions.list, waitsToSetReadOnly);
+    if (fence == sessions.list.end())
+        return Done{};
     for (const ServerSession &one : std::as_const(sessions.list)) {
         const bool commits = awaitsAcknowledgement(one) || one.state == u"waiting for handler commit";
         if (commits && mayBeCommitting(one))
             BATON_CHECK(killSession(session, one.id));
     }
+    // Once the SET has timed out, new clients commit. Baton may be suspended or its request delayed for longer than that, so the server
+    // checks that the SET still waits and has time left. It also switches semi-sync on again without Baton.
+    constexpr int kMarginSeconds = 2;
+    const QString stillWaits = sessionIs(fence->id,
+                                         u"STATE LIKE 'Waiting for%lock' AND TIME <= "_s
+                                             + QString::number(std::max(1, patienceSeconds - kMarginSeconds)));
+    const bool sourceWords = master.semiSync.sourceWords;
+    (void)session.execute(QStringList{failUnless(stillWaits), ReplicationWords::setSemiSyncMaster(sourceWords, false),
+                                      u"DO SLEEP(0.25)"_s, ReplicationWords::setSemiSyncMaster(sourceWords, true)}
+                              .join(u"; "));
     return Done{};
+}
+
+QString failIfAwaitsAcknowledgement(qint64 id)
+{
+    return failUnless(sessionIs(id, u"STATE LIKE 'Waiting for semi-sync%'"_s) + u" = 0"_s);
 }
 
 Status requestAcknowledgement(ServerJob &job)

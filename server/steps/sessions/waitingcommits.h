@@ -13,9 +13,13 @@ namespace baton {
 /// needed to release the commits.
 bool waitsBehindCommits(StepKind kind);
 
-/// For a MySQL whose semi-sync is about to be switched off: kills every session that still commits, also one of Baton's own account, which
-/// applications may share. An error if a client could be told all the same that its commit succeeded.
-Status disconnectCommittingClients(Session &session, const ServerVersion &version);
+/// For a MySQL on which SET read_only waits behind such commits, which go on waiting after KILL. It kills every session that still commits,
+/// also one of Baton's own account, which applications may share, and then switches semi-sync off for a moment. An error if a client could
+/// be told all the same that its commit succeeded. `patienceSeconds` is the lock_wait_timeout of that SET.
+Status releaseKilledCommits(Session &session, const Instance &master, int patienceSeconds);
+
+/// To begin a request that kills this session or its statement, whose commit may have begun to wait since Baton has looked.
+QString failIfAwaitsAcknowledgement(qint64 id);
 
 /// Writes an event whose acknowledgement also covers the commits that wait, unless an earlier one is still on its way. The statement can
 /// wait behind them, so its session must not hold the lock baton-change.

@@ -37,22 +37,18 @@ QString readOnlyIf(const Instance &demoted, bool withSuper, int patienceSeconds)
 
 /// Switches semi-sync off for a moment, because a session that was ended goes on waiting for its acknowledgement inside MySQL, and holds
 /// up read_only. It does so only if no client can hear of such a commit any more.
-void liftSemiSync(ServerJob &job, const std::future<Status> &pending, const InTheWay &inTheWay)
+void liftSemiSync(ServerJob &job, const std::future<Status> &pending, int patienceSeconds, const InTheWay &inTheWay)
 {
     const SemiSync &semiSync = job.instance.semiSync;
     if (!job.look().ok() || !dialectFor(job.instance.version).semiSyncHoldsReadOnly || !semiSync.masterEnabled
         || pending.wait_for(200ms) == std::future_status::ready)
         return;
-    if (const Status unheard = disconnectCommittingClients(job.link, job.instance.version); !unheard.ok())
-        return inTheWay(unheard.error().message);
-    if (!job.link.execute(ReplicationWords::setSemiSyncMaster(semiSync.sourceWords, false)).ok())
-        return;
-    pending.wait_for(1s);
-    (void)job.link.execute(ReplicationWords::setSemiSyncMaster(semiSync.sourceWords, true));
+    if (const Status released = releaseKilledCommits(job.link, job.instance, patienceSeconds); !released.ok())
+        inTheWay(released.error().message);
 }
 
 /// Ends the sessions that the pending statement waits for, until it succeeds or gives up. Returns how many were ended.
-int clearTheWay(ServerJob &job, const std::future<Status> &pending, const InTheWay &inTheWay)
+int clearTheWay(ServerJob &job, const std::future<Status> &pending, int patienceSeconds, const InTheWay &inTheWay)
 {
     constexpr Duration kSurelyClosed = 300ms; // then no new commit can begin, even if the server does not show that
     int ended = 0;
@@ -67,7 +63,7 @@ int clearTheWay(ServerJob &job, const std::future<Status> &pending, const InTheW
         if (!sessions->remaining.isEmpty())
             inTheWay(nameSessions(sessions->remaining));
         else if (sessions->complete)
-            liftSemiSync(job, pending, inTheWay);
+            liftSemiSync(job, pending, patienceSeconds, inTheWay);
     }
     return ended;
 }
@@ -129,7 +125,7 @@ Result<WritingEnded> endWriting(Session &link, const Instance &demoted, std::uni
             std::async(std::launch::async, [&link, statement = readOnlyIf(server, withSuper, patienceSeconds)] {
                 return link.execute(statement);
             });
-        ended += clearTheWay(job, pending, inTheWay);
+        ended += clearTheWay(job, pending, patienceSeconds, inTheWay);
         return pending.get();
     };
     BATON_CHECK(makeReadOnly(demoted));

@@ -2,16 +2,20 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A request that Baton has given up arrives after all. Needs network namespaces."""
 
+import concurrent.futures
 import contextlib
 import os
 import unittest
 
+import pymysql
 from harness.slowlink import SlowLink
 from sandbox import process
+from sandbox.topology import WRITER, WRITER_PASSWORD
 
 from .. import servers
 from ..stage import Scenario
 from .killing import Failover
+from .policies import Managed, semi_sync_of
 
 LIMIT = process.HANG_LIMIT
 needs_root = unittest.skipIf(os.getuid() != 0, "network namespaces need root")
@@ -105,3 +109,80 @@ class LateStop(Scenario):
 
     def has_repair(self) -> bool:
         return bool(self.store("""SELECT 1 FROM kv_store WHERE store_key LIKE 'baton/records/%' AND store_value LIKE '%"repair"%'"""))
+
+
+@needs_root
+class LateFence(Managed):
+    """A replaced MySQL master becomes read-only only if semi-sync is switched off for a moment, because a commit waits there."""
+
+    netns, flavors = True, ("mysql84",)
+    ends_otherwise = "the old master has errant transactions"
+
+    def prepare(self) -> None:
+        self.link = self.enterContext(contextlib.closing(SlowLink.to_server(self.sb, "n1")))
+        self.clients = concurrent.futures.ThreadPoolExecutor(2)
+        self.addCleanup(self.clients.shutdown, wait=False)
+        self.sb.master.sql("CREATE TABLE test_baton.late (id INT PRIMARY KEY)")
+
+    def insert(self, number: int) -> concurrent.futures.Future:
+        """The result is whether the client was told that its commit has succeeded."""
+        def run() -> bool:
+            with contextlib.suppress(pymysql.MySQLError), pymysql.connect(
+                    unix_socket=str(self.sb.node("n1").socket), user=WRITER, password=WRITER_PASSWORD, autocommit=True) as client:
+                client.query(f"INSERT INTO test_baton.late VALUES ({number})")
+                return True
+            return False
+        return self.clients.submit(run)
+
+    def sessions(self, statement: str) -> list[dict]:
+        return self.sb.node("n1").sql(f"SELECT ID FROM information_schema.PROCESSLIST WHERE INFO LIKE '{statement}%'")
+
+    def test_semi_sync_stays_on_if_the_fence_has_timed_out_meanwhile(self):
+        old = self.sb.node("n1")
+        self.link.cut()
+        self.sb.fault("n1", "isolate")
+        first = self.insert(1)
+        self.baton.wait_recovered("n1", LIMIT)
+        self.link.delay("_enabled = OFF", then=self.baton.suspend)
+        self.link.mend()
+        self.wait(self.link.has_delayed.is_set, LIMIT, "the fence does not switch semi-sync off")
+        for fence in self.sessions("SET GLOBAL super_read_only"):  # as its lock_wait_timeout does after a minute
+            old.sql(f"KILL QUERY {fence['ID']}")
+        process.wait_until(lambda: not self.sessions("SET GLOBAL super_read_only"), LIMIT, "the fence does not end")
+        second = self.insert(2)
+        process.wait_until(lambda: self.sessions("INSERT INTO test_baton.late VALUES (2)"), LIMIT, "the client does not commit")
+        self.link.deliver()
+        is_on = semi_sync_of(old)["master_enabled"] == "ON"
+        self.baton.resume()
+        self.wait(lambda: not servers.writeable(old), LIMIT, "the old master is not fenced")
+        self.assertEqual((is_on, first.result(LIMIT), second.result(LIMIT)), (True, False, False))
+        self.wait(lambda: semi_sync_of(old)["master_enabled"] == "ON", 10, "semi-sync stays off")
+
+
+@needs_root
+class LateKill(Managed):
+    """MariaDB tells a client that its commit has succeeded if KILL QUERY ends its wait for an acknowledgement."""
+
+    netns, flavors, settings = True, ("mariadb",), Managed.settings | {"Durability": "strict"}
+
+    def prepare(self) -> None:
+        self.link = self.enterContext(contextlib.closing(SlowLink.to_server(self.sb, "n1")))
+        self.sb.master.sql("CREATE TABLE test_baton.late (id INT PRIMARY KEY)")
+
+    def test_it_spares_a_commit_that_has_begun_to_wait_meanwhile(self):
+        master = self.sb.master
+        with (pymysql.connect(unix_socket=str(master.socket), user=WRITER, password=WRITER_PASSWORD, autocommit=True) as client,
+              concurrent.futures.ThreadPoolExecutor(2) as people):
+            kill = ("kill-query", "-i", master.address, "-session", str(client.thread_id()))
+            self.command(*kill)
+            self.link.delay("KILL QUERY")
+            killing = people.submit(self.said, None, *kill)
+            self.wait(self.link.has_delayed.is_set, LIMIT, "KILL QUERY is not sent")
+            self.sb.fault("n1", "isolate")
+            commit = people.submit(client.query, "INSERT INTO test_baton.late VALUES (1)")
+            self.wait(lambda: semi_sync_of(master)["master_wait_sessions"] != "0", LIMIT, "no commit waits")
+            self.link.deliver()
+            code = killing.result().returncode
+            has_returned = commit.done()
+            self.sb.fault("n1", "heal")
+        self.assertEqual((code, has_returned), (1, False))

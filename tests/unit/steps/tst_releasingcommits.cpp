@@ -51,6 +51,15 @@ class TstReleasingCommits : public QObject
     const Row m_follower = row(6, "Query", 20, "Commit", "INSERT INTO t VALUES (2)");
     const Row m_request = row(9, "Query", 3, "starting", "FLUSH GENERAL LOGS");
 
+    const ResultSet::Row m_fence = row(12, "Query", 1, "Waiting for global read lock", "SET GLOBAL read_only = 1");
+
+    static Instance mySql84()
+    {
+        Instance master;
+        master.version = ServerVersion::parse(u"8.4.3"_s);
+        return master;
+    }
+
 private Q_SLOTS:
     void theLeaderOfACommitGroupIsKilledLast()
     {
@@ -73,10 +82,32 @@ private Q_SLOTS:
             ScriptedSession session;
             session.then({oneRow(
                 {{u"Variable_name"_s, u"Mysqlx_worker_threads_active"_s}, {u"Value"_s, QString::number(active)}})});
-            list(session, {m_leader, row(7, "Sleep", 9, "")});
-            QCOMPARE(disconnectCommittingClients(session, ServerVersion::parse(u"8.4.3"_s)).ok(), active == 0);
+            list(session, {m_leader, row(7, "Sleep", 9, ""), m_fence});
+            QCOMPARE(releaseKilledCommits(session, mySql84(), 60).ok(), active == 0);
             QCOMPARE(killedBy(session), active == 0 ? u"KILL 5"_s : QString());
+            QCOMPARE(session.asked().last().contains(u"_enabled = OFF"), active == 0);
         }
+    }
+
+    void semiSyncIsSwitchedOffAndOnInOneRequestThatTheServerChecks()
+    {
+        ScriptedSession session;
+        session.then({ResultSet()});
+        list(session, {m_leader, m_fence});
+        QVERIFY(releaseKilledCommits(session, mySql84(), 60).ok());
+        const QStringList request = session.asked().last().split(u"; "_s);
+        QVERIFY2(request.first().contains(u"WHERE ID = 12 AND STATE LIKE 'Waiting for%lock' AND TIME <= 58"),
+                 qPrintable(request.first()));
+        QVERIFY(request.at(1).endsWith(u"_enabled = OFF") && request.last().endsWith(u"_enabled = ON"));
+    }
+
+    void semiSyncStaysOnWhenNothingKeepsNewWritesOut()
+    {
+        ScriptedSession session;
+        session.then({ResultSet()});
+        list(session, {m_leader});
+        QVERIFY(releaseKilledCommits(session, mySql84(), 60).ok());
+        QVERIFY(session.asked().filter(u"_enabled"_s).isEmpty());
     }
 };
 
