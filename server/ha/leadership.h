@@ -27,6 +27,8 @@ struct LeaderState {
     QStringList nodesWithoutRecords{};
     bool allKnowRepairs = true;    ///< no node that responds is of version 0.10.0 or earlier
     bool agreeOnDurability = true; ///< every node is known to have this node's value of Durability
+    quint64 ledTerm = 0;           ///< with raft: the term in which this node has led last
+    bool isSuperseded = false;     ///< it knows of a leader in a later term
 
     bool leads(Mono now) const { return now < leadsUntil; }
 };

@@ -149,6 +149,8 @@ LeaderState RaftLeadership::state() const
     // Like a node without a quorum, one with a stalled log misses what the others decide.
     state.noQuorum = now->answering.value(0).isLogStalled ? state.unfit : now->noQuorum;
     state.nodesHeard = now->allHeard;
+    state.ledTerm = lease->leaderTerm;
+    state.isSuperseded = now->leaderTerm > lease->leaderTerm;
     if (now->isLeader() && now->term == lease->term && now->noQuorum.isEmpty())
         state.leadsUntil = lease->until;
     state.nodesWithoutRecords = now->members;
@@ -222,12 +224,13 @@ Status RaftLeadership::lead(quint64 term)
 Outcome RaftLeadership::pulse(quint64 term)
 {
     const Mono asked = m_clock.now();
+    const quint64 leaderTerm = status()->leaderTerm;
     const Outcome outcome =
         m_node.commit(entryOf(storeCommand(StoreOperation::Lead, m_self.host, m_self.token, now()), now()), term);
     if (outcome.applied()) {
         const auto before = m_lease.get();
-        m_lease.set(std::make_shared<const Lease>(
-            Lease{term, asked + NodeTable::kTrusted, before->term == term ? before->since : m_clock.wall()}));
+        m_lease.set(std::make_shared<const Lease>(Lease{
+            term, asked + NodeTable::kTrusted, before->term == term ? before->since : m_clock.wall(), leaderTerm}));
         m_cannotStore = false;
         m_wellAt = m_clock.now();
     }

@@ -69,7 +69,8 @@ private:
     struct Lease {
         quint64 term = 0;
         Mono until = kNever;
-        Wall since{}; ///< when the first one of this term began
+        Wall since{};           ///< when the first one of this term began
+        quint64 leaderTerm = 0; ///< `term` as the other nodes count it
     };
     void noticeStatus();
     Status lead(quint64 term);

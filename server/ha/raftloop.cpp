@@ -49,7 +49,10 @@ RaftLoop::RaftLoop(Parts parts)
     m_roster.named = m_parts.options.nodes;
     m_roster.named.removeAll(m_roster.advertise);
     m_roster.named.removeDuplicates();
-    m_network.serveRelay(m_parts.options.relay, [this] { return m_roster.toGreet() + m_roster.memberNames(); });
+    if (m_parts.options.relay)
+        m_network.serveRelay(
+            [this](const QJsonObject &request) { return m_parts.options.relay(request, m_leaderTerm); },
+            [this] { return m_roster.toGreet() + m_roster.memberNames(); });
     m_turn.setSingleShot(true);
     m_turn.setTimerType(Qt::PreciseTimer);
     QObject::connect(&m_turn, &QTimer::timeout, [this] { turn(); });
@@ -134,6 +137,7 @@ Status RaftLoop::leaveGroup()
     m_turn.stop();
     raftEngineClose(std::exchange(m_engine, nullptr));
     m_formerTerms += std::exchange(m_state, {}).term;
+    m_leaderTerm = 0;
     const LogPosition left{std::exchange(m_roster.group, 0), m_roster.id, 0};
     m_roster.members.clear();
     m_roster.replaces.clear();
@@ -160,6 +164,8 @@ void RaftLoop::turn()
     if (due >= 0)
         m_turn.start(due);
     const RaftEngineState before = std::exchange(m_state, raftEngineState(m_engine));
+    if (m_state.isLeader || m_state.leader != 0)
+        m_leaderTerm = m_state.term;
     if (m_state.commitIndex != before.commitIndex)
         m_behindSince = kNever;
     if (m_state.leader != before.leader) // a rival group must hear of it at once
@@ -183,6 +189,7 @@ void RaftLoop::publish()
     RaftStatus status;
     status.role = m_state.isLeader ? Role::Leader : m_state.isCandidate ? Role::Candidate : Role::Follower;
     status.term = m_formerTerms + m_state.term;
+    status.leaderTerm = m_leaderTerm;
     status.name = m_roster.nameOf(m_roster.id);
     // The library names no leader while this node hands over.
     const quint64 leader = m_state.isLeader ? m_roster.id : m_state.leader;

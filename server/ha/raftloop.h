@@ -12,6 +12,7 @@
 #include "server/ha/raftstatus.h"
 
 #include <QTimer>
+#include <atomic>
 
 class QSocketNotifier;
 
@@ -89,8 +90,9 @@ private:
     bool m_isLogStalled = false;
     RaftEngine *m_engine = nullptr; ///< once the node has a log
     RaftEngineState m_state{};
-    quint64 m_formerTerms = 0; ///< the sum of the last terms of the groups that this process has left
-    QString m_failure;         ///< why the log could not be begun
+    quint64 m_formerTerms = 0;             ///< the sum of the last terms of the groups that this process has left
+    std::atomic<quint64> m_leaderTerm = 0; ///< see RaftStatus; the relay reads it on other threads
+    QString m_failure;                     ///< why the log could not be begun
     QSet<QString> m_calling;
     QHash<QString, Mono> m_invitedUntil;
     const Mono m_started;

@@ -23,14 +23,16 @@ struct RaftOptions {
     /// Many, because the library may crash when a snapshot arrives while one is taken: a node that was away gets entries instead.
     int trailingEntries = 8192;
     Duration snapshotEvery = 30min;
-    std::function<QJsonObject(const QJsonObject &)> relay{}; ///< see RaftNetwork::serveRelay()
+    /// See RaftNetwork::serveRelay() and RaftStatus::leaderTerm.
+    std::function<QJsonObject(const QJsonObject &, quint64 leaderTerm)> relay{};
 };
 
 /// The group as one node sees it.
 struct RaftStatus {
     enum class Role { Follower, Candidate, Leader };
     Role role = Role::Follower;
-    quint64 term = 0; ///< never repeats in one process, even in another group
+    quint64 term = 0;       ///< never repeats in one process, even in another group
+    quint64 leaderTerm = 0; ///< of the newest leader that this node has known in its group, as all members count it
     QString name;
     QString leader;    ///< its name; empty while none is known
     QString leaderUrl; ///< empty, too, until it has answered a greeting

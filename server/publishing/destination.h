@@ -37,11 +37,17 @@ struct ProxySession {
     bool needsEnding = false; ///< the proxy cannot move it to another master between transactions
 };
 
+/// Asked just before each change of a proxy, which unlike a store cannot tell a stale change from a new one. Returns the raft term in
+/// which the change was decided, or 0 if there is none. After an error the change is not sent.
+using ChangePermit = std::function<Result<quint64>()>;
+
 /// A store or a proxy that is told of masters. Made, used and destroyed on one thread; every function may block.
 class Destination
 {
 public:
     virtual ~Destination() = default;
+    /// Without one, every change is permitted.
+    virtual void permitBy(const ChangePermit & /*permit*/) {}
     /// Makes the destination say this, unless it does already, and reads it back. `prefix`: KVClusterMasterPrefix.
     /// Errors hold no secret.
     virtual Status deliver(const QString &prefix, const PublishedMaster &entry) = 0;

@@ -5,11 +5,13 @@
 #include "server/core/log.h"
 #include "server/core/process.h"
 
+#include <QDeadlineTimer>
+
 namespace baton {
 
-DestinationSync::DestinationSync(DestinationSpec spec, std::function<bool()> leads, Duration retry)
+DestinationSync::DestinationSync(DestinationSpec spec, Sender sender, Duration retry)
     : m_spec(std::move(spec))
-    , m_leads(std::move(leads))
+    , m_sender(std::move(sender))
     , m_retry(retry)
     , m_state(std::make_shared<const DestinationState>(DestinationState{m_spec.name}))
     , m_thread([this] { run(); })
@@ -118,6 +120,24 @@ bool DestinationSync::wasTried(const WantedMasters &wanted, const PublishedMaste
     return last != m_attempts.cend() && last->entry == entry && last->prefix == wanted.prefix;
 }
 
+/// A delivery reads the destination first, and this process may be suspended or replaced as leader meanwhile. Nothing if it was broken
+/// off for that reason.
+std::optional<Status> DestinationSync::deliverWhile(Destination &destination, const QString &prefix,
+                                                    const PublishedMaster &entry,
+                                                    const std::function<bool()> &isCurrent) const
+{
+    bool isBrokenOff = false;
+    destination.permitBy([&, term = m_sender.term()]() -> Result<quint64> {
+        isBrokenOff = isBrokenOff || !isCurrent() || m_sender.term() != term;
+        if (isBrokenOff)
+            return Error{ErrorCode::Conflict, QStringLiteral("another node may lead by now")};
+        return term;
+    });
+    const Status done = destination.deliver(prefix, entry);
+    destination.permitBy({});
+    return isBrokenOff ? std::nullopt : std::optional(done);
+}
+
 /// The newest change comes first, and a still newer one ends the round: a failover never waits behind other entries. The error is that of
 /// a destination that is away.
 Status DestinationSync::deliverDue(Destination &destination, const std::shared_ptr<const WantedMasters> &wanted)
@@ -138,11 +158,14 @@ Status DestinationSync::deliverDue(Destination &destination, const std::shared_p
     };
     QList<PublishedMaster> delivered;
     for (const PublishedMaster &entry : std::as_const(due)) {
-        if (m_wanted.get() != wanted || !m_leads())
+        if (m_wanted.get() != wanted || !m_sender.leads())
             break;
         if (entry.isHeld)
             m_held.insert(entry.name, entry);
-        const Status done = destination.deliver(wanted->prefix, entry);
+        const std::optional<Status> ended = deliverWhile(destination, wanted->prefix, entry, m_sender.leads);
+        if (!ended)
+            break;
+        const Status &done = *ended;
         if (done.ok() && !entry.isHeld)
             m_held.remove(entry.name);
         noteAnswer(entry, done);
@@ -169,14 +192,19 @@ Status DestinationSync::deliverDue(Destination &destination, const std::shared_p
 void DestinationSync::endAbandonedHolds(Destination &destination, const WantedMasters &wanted)
 {
     for (PublishedMaster entry : m_held.values()) {
-        if (wanted.entries.value(entry.name).isHeld || (wanted.entries.contains(entry.name) && m_leads()))
+        if (wanted.entries.value(entry.name).isHeld || (wanted.entries.contains(entry.name) && m_sender.leads()))
             continue;
         entry.isHeld = false;
         entry.onlyRestores = true;
-        const Status done = destination.deliver(wanted.prefix, entry);
-        noteAnswer(entry, done);
+        // The hold that it has read may have been ended, and the master replaced, if that was long ago.
+        const QDeadlineTimer fresh(kDestinationTimeout);
+        const std::optional<Status> done =
+            deliverWhile(destination, wanted.prefix, entry, [&fresh] { return !fresh.hasExpired(); });
+        if (!done)
+            continue;
+        noteAnswer(entry, *done);
         m_attempts.remove(entry.name);
-        if (done.ok() || !isAway(done.error()))
+        if (done->ok() || !isAway(done->error()))
             m_held.remove(entry.name);
     }
 }
@@ -193,7 +221,7 @@ Status DestinationSync::followBranches(Destination &destination)
     for (const DestinationSpec &spec : std::as_const(specs)) {
         std::unique_ptr<DestinationSync> &branch = m_branches[spec.name];
         branch = gone.contains(spec.name) ? std::move(gone[spec.name])
-                                          : std::make_unique<DestinationSync>(spec, m_leads, m_retry);
+                                          : std::make_unique<DestinationSync>(spec, m_sender, m_retry);
         branch->want(m_wanted.get());
     }
     return Done{};

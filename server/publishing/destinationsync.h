@@ -32,8 +32,14 @@ class DestinationSync
 public:
     using Steady = std::chrono::steady_clock;
 
-    /// `leads` is asked on those threads before each delivery. `retry`: the pause after a failure.
-    DestinationSync(DestinationSpec spec, std::function<bool()> leads, Duration retry = 1s);
+    /// Both are asked on those threads, before each delivery and again before each change of a proxy.
+    struct Sender {
+        std::function<bool()> leads;
+        std::function<quint64()> term = [] { return 0; }; ///< the raft term in which it has led last
+    };
+
+    /// `retry`: the pause after a failure.
+    DestinationSync(DestinationSpec spec, Sender sender, Duration retry = 1s);
     /// Tries once more to deliver what has changed.
     ~DestinationSync();
     Q_DISABLE_COPY_MOVE(DestinationSync)
@@ -63,6 +69,8 @@ private:
     };
     void run();
     Status deliverDue(Destination &destination, const std::shared_ptr<const WantedMasters> &wanted);
+    std::optional<Status> deliverWhile(Destination &destination, const QString &prefix, const PublishedMaster &entry,
+                                       const std::function<bool()> &isCurrent) const;
     void endAbandonedHolds(Destination &destination, const WantedMasters &wanted);
     void noteAnswer(const PublishedMaster &entry, const Status &done);
     bool wasTried(const WantedMasters &wanted, const PublishedMaster &entry) const;
@@ -70,7 +78,7 @@ private:
     void report(const WantedMasters &wanted, const Status &reached);
 
     const DestinationSpec m_spec;
-    const std::function<bool()> m_leads;
+    const Sender m_sender;
     const Duration m_retry;
     Published<WantedMasters> m_wanted{std::make_shared<const WantedMasters>()};
     Published<DestinationState> m_state;

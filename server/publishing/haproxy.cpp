@@ -24,6 +24,8 @@ class HaProxy final : public Destination
 public:
     explicit HaProxy(HaProxyOptions options) : m_options(std::move(options)) {}
 
+    void permitBy(const ChangePermit &permit) override { m_socket.permitBy(permit); }
+
     Status deliver(const QString &, const PublishedMaster &entry) override
     {
         const QString server = m_options.writerServers.value(entry.name);
@@ -175,7 +177,7 @@ private:
         // In one line, so that HAProxy does all of it even if this process ends.
         if (endsSessions)
             line += u"; %1shutdown sessions server %2"_s.arg(worker, server);
-        BATON_TRY(said, ask(line + u"; %1baton-save %2"_s.arg(worker, server)));
+        BATON_TRY(said, m_socket.change(line + u"; %1baton-save %2"_s.arg(worker, server)));
         BATON_TRY(after, addressIn(worker, server));
         if (after == wanted)
             return Done{};
@@ -243,7 +245,7 @@ private:
     }
 
     const HaProxyOptions m_options;
-    const HaProxySocket m_socket{m_options.address};
+    HaProxySocket m_socket{m_options.address};
     HaProxyTraffic m_traffic{m_socket};
     QString m_worker;                 ///< the current one, at the last look
     QHash<QString, Lookup> m_lookups; ///< by host

@@ -24,6 +24,8 @@ public:
     {
     }
 
+    void permitBy(const ChangePermit &permit) override { m_socket.permitBy(permit); }
+
     Status deliver(const QString & /*prefix*/, const PublishedMaster &entry) override
     {
         const QString backend = m_backends.value(entry.name);
@@ -160,13 +162,13 @@ private:
 
     Status run(const QString &command) const
     {
-        BATON_TRY(said, m_socket.ask(command));
+        BATON_TRY(said, m_socket.change(command));
         if (said.contains(u"Permission denied"))
             return Error{ErrorCode::Refused, u"the socket needs \"level admin\""_s};
         return Done{};
     }
 
-    const HaProxySocket m_socket;
+    HaProxySocket m_socket;
     HaProxyTraffic m_traffic{m_socket};
     const QMap<QString, QString> m_backends;
     const Duration m_drainTime;

@@ -3,14 +3,13 @@
 #include "server/publishing/haproxyrelay.h"
 
 #include "server/config/checks/listenercheck.h"
-#include "server/publishing/destination.h"
+#include "server/core/socketreset.h"
 
 #include <QDeadlineTimer>
 #include <QJsonDocument>
 #include <QNetworkProxy>
 #include <QRegularExpression>
 #include <QSslSocket>
-#include <sys/socket.h>
 
 namespace baton {
 
@@ -28,11 +27,10 @@ public:
     {
     }
 
-    Result<QString> ask(const QString &socket, const QString &line)
+    Result<QString> ask(const QString &socket, const QString &line, quint64 term)
     {
-        const QByteArray request =
-            QJsonDocument(QJsonObject{{u"relay"_s, socket}, {u"command"_s, line}}).toJson(QJsonDocument::Compact)
-            + '\n';
+        const QJsonObject members{{u"relay"_s, socket}, {u"command"_s, line}, {u"term"_s, qint64(term)}};
+        const QByteArray request = QJsonDocument(members).toJson(QJsonDocument::Compact) + '\n';
         const bool wasOpen = m_socket != nullptr;
         Result<QByteArray> response = exchange(request);
         if (wasOpen && !response
@@ -60,8 +58,7 @@ private:
         if (!m_socket->waitForConnected(int(limit.remainingTime())))
             return Error{ErrorCode::Unreachable, m_socket->errorString()};
         m_socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
-        const linger discard{1, 0}; // or the kernel would deliver a command that was given up after a newer one
-        (void)::setsockopt(int(m_socket->socketDescriptor()), SOL_SOCKET, SO_LINGER, &discard, sizeof discard);
+        resetAtClose(int(m_socket->socketDescriptor()));
         if (!m_settings->useSsl)
             return Done{};
         BATON_TRY(tls, raftTls(*m_settings)); // read again, so that a renewed certificate counts
@@ -152,19 +149,21 @@ bool isRelayedCommand(const QString &line, const QStringList &backends)
     });
 }
 
-std::function<QJsonObject(const QJsonObject &)> haProxyRelay(const Settings &settings)
+std::function<QJsonObject(const QJsonObject &, quint64 leaderTerm)> haProxyRelay(const Settings &settings)
 {
     QHash<QString, QStringList> backends; // by socket
     for (const auto &[alias, server] : settings.haProxyWriterServers.asKeyValueRange()) {
         for (const QString &socket : haProxySocketsOf(settings, alias))
             backends[socket] << server.section(u'/', 0, 0) << settings.haProxyReaderBackends.value(alias);
     }
-    return [backends](const QJsonObject &request) -> QJsonObject {
+    return [backends](const QJsonObject &request, quint64 leaderTerm) -> QJsonObject {
         const QString socket = request[u"relay"].toString(), line = request[u"command"].toString();
         if (!socket.startsWith(u'/') || !backends.contains(socket) || !isRelayedCommand(line, backends[socket]))
             return {
                 {u"error"_s,
                  u"the Baton node on that host refuses the command; give it the same HAProxy keys, and restart it"_s}};
+        if (const auto term = quint64(request[u"term"].toInteger()); term != 0 && term < leaderTerm)
+            return {{u"error"_s, u"the Baton node on that host knows of a newer raft leader"_s}};
         const Result<QString> output = HaProxySocket(HaProxyAddress{socket}).ask(line);
         if (!output)
             return {{u"error"_s, output.error().message}, {u"away"_s, isAway(output.error())}};

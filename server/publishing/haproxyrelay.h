@@ -21,7 +21,8 @@ QList<ProxyFacts> unlistedProxies(const QString &alias, const Settings &settings
 /// Whether the line has only the commands that Baton uses, and changes only servers of these backends.
 bool isRelayedCommand(const QString &line, const QStringList &backends);
 
-/// Runs the requests of other nodes at this node's configured sockets. The function blocks; any thread.
-std::function<QJsonObject(const QJsonObject &)> haProxyRelay(const Settings &settings);
+/// Runs the requests of other nodes at this node's configured sockets, but no change from a term before `leaderTerm`. Versions up to
+/// 0.10.0 name no term, nor does a command that an operator runs. The function blocks; any thread.
+std::function<QJsonObject(const QJsonObject &, quint64 leaderTerm)> haProxyRelay(const Settings &settings);
 
 } // namespace baton

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/publishing/haproxysocket.h"
 
-#include "server/publishing/destination.h"
+#include "server/core/socketreset.h"
 #include "server/publishing/socketexchange.h"
 
 #include <QLocalSocket>
@@ -40,12 +40,21 @@ static Result<QString> askAt(const QString &address, const QString &line)
     QTcpSocket socket;
     socket.setProxy(QNetworkProxy::NoProxy);
     socket.connectToHost(place.host, quint16(place.port));
+    if (!socket.waitForConnected(int(kDestinationTimeout / 1ms)))
+        return Error{ErrorCode::Unreachable, socket.errorString()};
+    resetAtClose(int(socket.socketDescriptor()));
     return exchangeLine(socket, line);
+}
+
+Result<QString> HaProxySocket::change(const QString &line) const
+{
+    BATON_TRY(term, m_permit ? m_permit() : Result<quint64>(0));
+    return send(line, term);
 }
 
 /// The master socket has ten connections, and a request to an old process that hangs keeps one for good. So such a process is asked
 /// again only after ever longer pauses.
-Result<QString> HaProxySocket::ask(const QString &line) const
+Result<QString> HaProxySocket::send(const QString &line, quint64 term) const
 {
     struct Hanging {
         QDeadlineTimer until;
@@ -54,7 +63,7 @@ Result<QString> HaProxySocket::ask(const QString &line) const
     static std::mutex mutex;
     static QHash<QString, Hanging> hanging;
     if (m_relay)
-        return m_relay(line);
+        return m_relay(line, term);
     if (!line.startsWith(u"@!"))
         return askAt(m_address, line);
     const QString pid = line.section(u' ', 0, 0).mid(2), key = m_address + u' ' + pid;
@@ -124,7 +133,7 @@ Status HaProxySocket::shutDown(const QString &worker, const QStringList &session
     for (const QString &id : sessionIds)
         commands << worker + u"shutdown session "_s + id;
     for (qsizetype first = 0; first < commands.size(); first += kCommandsPerLine) {
-        BATON_TRY(said, ask(commands.mid(first, kCommandsPerLine).join(u"; ")));
+        BATON_TRY(said, change(commands.mid(first, kCommandsPerLine).join(u"; ")));
         if (said.contains(u"Permission denied"))
             return Error{ErrorCode::Refused, u"the socket needs \"level admin\""_s};
     }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/topology/instancekey.h"
+#include "server/publishing/destination.h"
 
 #include <QStringList>
 #include <functional>
@@ -21,7 +22,8 @@ struct HaProxyServer {
 };
 
 struct HaProxyAddress {
-    using Ask = std::function<Result<QString>(const QString &line)>;
+    /// `term`: see ChangePermit; 0 for a line that changes nothing.
+    using Ask = std::function<Result<QString>(const QString &line, quint64 term)>;
     QString socket;                   ///< its master socket or a stats socket: a path, or `host:port`
     QString node{};                   ///< the raft node on whose host that path is; empty without raft
     std::function<Ask()> openRelay{}; ///< through that node, unless it is this one
@@ -44,7 +46,11 @@ public:
         QString current;
         QStringList old; ///< from before a reload
     };
-    Result<QString> ask(const QString &line) const;
+    void permitBy(const ChangePermit &permit) { m_permit = permit; }
+    /// For a line that only reads.
+    Result<QString> ask(const QString &line) const { return send(line, 0); }
+    /// For a line that changes where clients go, or ends their sessions.
+    Result<QString> change(const QString &line) const;
     Result<Workers> workers() const;
     /// NotFound, with HAProxy's response, if it has no such backend.
     Result<QList<HaProxyServer>> servers(const QString &worker, const QString &backend) const;
@@ -56,8 +62,11 @@ public:
     Result<bool> save(const QString &worker, const QString &name) const;
 
 private:
+    Result<QString> send(const QString &line, quint64 term) const;
+
     QString m_address;
     HaProxyAddress::Ask m_relay;
+    ChangePermit m_permit;
 };
 
 } // namespace baton

@@ -24,6 +24,8 @@ public:
     {
     }
 
+    void permitBy(const ChangePermit &permit) override { m_permit = permit; }
+
     Status deliver(const QString &, const PublishedMaster &entry) override
     {
         if (m_options.writerHostgroup == 0 && !m_options.writerHostgroups.contains(entry.name))
@@ -487,6 +489,14 @@ private:
         return wanted == loaded;
     }
 
+    Status execute(const QString &statement) const
+    {
+        if (m_permit)
+            BATON_CHECK(m_permit());
+        BATON_CHECK(m_ask(statement));
+        return Done{};
+    }
+
     /// ProxySQL loads only whole tables. So memory is made equal to runtime but for this change, and gets the edits that others have not
     /// loaded back afterwards.
     Status write(const PublishedMaster &entry)
@@ -502,7 +512,7 @@ private:
         m_readingHolds = {};
         m_memoryEdits = proxysql::statementsBetween(runtime, changed(m_memory, entry));
         for (const QString &statement : std::as_const(statements)) {
-            if (const auto done = m_ask(statement); !done.ok()) {
+            if (const auto done = execute(statement); !done.ok()) {
                 (void)finishMemory(); // or else at the next delivery
                 return done.error();
             }
@@ -515,7 +525,7 @@ private:
     Status finishMemory()
     {
         while (!m_memoryEdits.isEmpty()) {
-            const auto done = m_ask(m_memoryEdits.first());
+            const auto done = execute(m_memoryEdits.first());
             if (done.ok() || !isAway(done.error()))
                 m_memoryEdits.removeFirst();
             BATON_CHECK(done);
@@ -540,6 +550,7 @@ private:
 
     const ProxySqlOptions m_options;
     const ProxySqlAdmin m_ask;
+    ChangePermit m_permit;
     HostLookups m_lookups;
     PublishedMasters m_entries; ///< as last delivered
     Table m_runtime, m_loaded, m_memory, m_monitored;

@@ -401,7 +401,9 @@ MasterPublisher::Parts Services::publisherParts(const QString &nodeHost)
             [this] { return watch.fleet(); },
             [this] { return leadership.state().leads(clock.now()); },
             [this](const QList<InstanceKey> &keys) { watch.probeSoon(keys); },
-            [this] { backendSync.tickNow(); }};
+            [this] { backendSync.tickNow(); },
+            {},
+            [this] { return leadership.state(); }};
 }
 
 JobRunner::Parts Services::jobParts(const QString &nodeHost)

@@ -44,7 +44,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "powerfailures", "laterequests")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing", "durability", "repairing")
 PUBLISHING = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging", "wrongroutes", "proxyfaults",
-              "drilling", "sites", "patching", "farapart")
+              "drilling", "sites", "patching", "farapart", "formerleaders")
 PUBLISHING_SLOWLY = ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")

@@ -25,13 +25,16 @@ MasterPublisher::MasterPublisher(Parts parts, const Options &options)
     : m_parts(std::move(parts))
     , m_prefix(options.prefix)
 {
+    const DestinationSync::Sender sender{[this] { return mayDeliver(); },
+                                         [this] { return m_parts.leadership().ledTerm; }};
     for (const DestinationSpec &spec : options.destinations)
-        m_destinations.push_back(std::make_shared<DestinationSync>(spec, [this] { return mayDeliver(); }));
+        m_destinations.push_back(std::make_shared<DestinationSync>(spec, sender));
 }
 
 bool MasterPublisher::mayDeliver() const
 {
-    return m_parts.leads() || std::chrono::abs(m_parts.clock.wall() - m_promoted.load()) < kPromotionIsNews;
+    const bool hasJustPromoted = std::chrono::abs(m_parts.clock.wall() - m_promoted.load()) < kPromotionIsNews;
+    return m_parts.leads() || (hasJustPromoted && !m_parts.leadership().isSuperseded);
 }
 
 void MasterPublisher::publish(Event event)

@@ -4,6 +4,7 @@
 
 #include "model/publishing/readers.h"
 #include "server/core/events.h"
+#include "server/ha/leadership.h"
 #include "server/publishing/destinationsync.h"
 #include "server/publishing/hostlookups.h"
 #include "server/publishing/servernameindex.h"
@@ -31,6 +32,7 @@ public:
         std::function<void(const QList<InstanceKey> &)> probeSoon;
         std::function<void()> tickSoon;
         HostLookups::Resolve resolve{}; ///< may block; empty: the system's resolver
+        std::function<LeaderState()> leadership = [] { return LeaderState(); }; ///< for its raft terms
     };
     struct Options {
         QList<DestinationSpec> destinations; ///< they stay when it is reconfigured

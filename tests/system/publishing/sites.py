@@ -240,19 +240,23 @@ class ProxyOnEachNode(Published, Grouped):
         node.proxy.spawn()
         self.await_published(master)
 
-    def test_only_a_member_may_use_the_proxy_of_a_node(self):
+    def test_only_a_member_may_use_the_proxy_of_a_node_and_not_with_an_older_term(self):
         self.begin_published()
         self.authority.client("dba", ("dba",))
         host, port = name_of(self.group.nodes[0]).split(":")
 
-        def response(name: str, command: str) -> bytes:
+        def response(name: str, command: str, **more) -> bytes:
             context = ssl.create_default_context(cafile=self.sb.folder / "ca.pem")
             context.load_cert_chain(self.sb.folder / f"{name}.pem", self.sb.folder / f"{name}.key")
             with context.wrap_socket(socket.create_connection((host, int(port)), LIMIT), server_hostname=host) as connection:
-                connection.sendall(json.dumps({"relay": NodeBesideProxy.SOCKET, "command": command}).encode() + b"\n")
+                connection.sendall(json.dumps({"relay": NodeBesideProxy.SOCKET, "command": command, **more}).encode() + b"\n")
                 with contextlib.suppress(ConnectionError):
                     return connection.recv(4096)
             return b""
         self.assertIn(b"<PID>", response("node1", "show proc"))
         self.assertIn(b"refuses the command", response("node1", "reload"))
         self.assertEqual(response("dba", "show proc"), b"")
+        for _ in range(2):
+            self.baton = self.group.lead_by(self.group.others(self.baton)[0])
+        self.group.whole()
+        self.assertIn(b"newer raft leader", response("node1", "set server shop/master state ready", term=1))

@@ -66,7 +66,7 @@ public:
 private:
     static constexpr int kFirstOldPid = 20;
 
-    Result<QString> ask(const QString &line)
+    Result<QString> ask(const QString &line, quint64 /*term*/)
     {
         if (isDown)
             return Error{ErrorCode::Unreachable, QStringLiteral("down")};

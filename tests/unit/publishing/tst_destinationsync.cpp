@@ -31,7 +31,7 @@ private Q_SLOTS:
         const LogLines log;
         MemoryKeyValues store;
         store.isAway = true;
-        DestinationSync sync(store.destination(), leads, kRetry);
+        DestinationSync sync(store.destination(), {leads}, kRetry);
         sync.want(wanted(u"a"_s, 1));
         QTRY_COMPARE(sync.states().first().trouble, u"connection refused"_s);
         sync.want(wanted(u"b"_s, 2, {u"x"_s}));
@@ -53,7 +53,7 @@ private Q_SLOTS:
             writing.open();
             mayGoOn.wait();
         };
-        DestinationSync sync(store.destination(), leads, kRetry);
+        DestinationSync sync(store.destination(), {leads}, kRetry);
         sync.want(wanted(u"a"_s, 2, {u"x"_s, u"y"_s}));
         QVERIFY(writing.wait());
         sync.want(wanted(u"b"_s, 3, {u"x"_s, u"y"_s}));
@@ -65,7 +65,7 @@ private Q_SLOTS:
     void whatAnotherProgramChangedIsRepaired()
     {
         MemoryKeyValues store;
-        DestinationSync sync(store.destination(u"memory"_s, kRetry), leads, kRetry);
+        DestinationSync sync(store.destination(u"memory"_s, kRetry), {leads}, kRetry);
         sync.want(wanted(u"a"_s, 1));
         QTRY_COMPARE(store.value(u"m/shop"_s), u"a:3306"_s);
         store.put(u"m/shop"_s, u"elsewhere:1"_s);
@@ -77,7 +77,7 @@ private Q_SLOTS:
         const LogLines log;
         MemoryKeyValues store;
         store.put(u"m/shop/generation"_s, u"9"_s);
-        DestinationSync sync(store.destination(), leads, kRetry);
+        DestinationSync sync(store.destination(), {leads}, kRetry);
         sync.want(wanted(u"a"_s, 2, {u"x"_s}));
         QTRY_VERIFY(sync.states().first().trouble.startsWith(u"shop: it has"));
         QCOMPARE(sync.states().first().pending, 1);
@@ -90,7 +90,7 @@ private Q_SLOTS:
         MemoryKeyValues home, hanging, well;
         hanging.beforeWrite = [&back] { back.wait(); };
         home.branches = {hanging.destination(u"east"_s), well.destination(u"west"_s)};
-        DestinationSync sync(home.destination(), leads, kRetry);
+        DestinationSync sync(home.destination(), {leads}, kRetry);
         for (const int generation : {1, 2}) {
             sync.want(wanted(u"a"_s, generation));
             QTRY_COMPARE(well.value(u"m/shop/generation"_s).toInt(), generation);
@@ -104,7 +104,7 @@ private Q_SLOTS:
     {
         for (const bool isLeader : {true, false}) {
             MemoryKeyValues store;
-            DestinationSync(store.destination(), [isLeader] { return isLeader; }).want(wanted(u"a"_s, 1));
+            DestinationSync(store.destination(), {[isLeader] { return isLeader; }}).want(wanted(u"a"_s, 1));
             QCOMPARE(store.value(u"m/shop"_s), isLeader ? u"a:3306"_s : QString());
         }
     }

@@ -110,10 +110,10 @@ class TstHaProxySockets : public QObject
         settings.haProxyWriterServers = {{u"shop"_s, u"shop/master"_s}};
         return settings;
     }
-    static Reply nodeBeside(const QString &socket)
+    static Reply nodeBeside(const QString &socket, quint64 leaderTerm = 0)
     {
-        return [relay = haProxyRelay(raftWith(socket))](QIODevice &client, const QByteArray &line) {
-            const QJsonObject response = relay(QJsonDocument::fromJson(line).object());
+        return [relay = haProxyRelay(raftWith(socket)), leaderTerm](QIODevice &client, const QByteArray &line) {
+            const QJsonObject response = relay(QJsonDocument::fromJson(line).object(), leaderTerm);
             client.write(QJsonDocument(response).toJson(QJsonDocument::Compact) + '\n');
         };
     }
@@ -169,6 +169,18 @@ private Q_SLOTS:
         for (const QString &address : {proxy.path(), proxy.address()})
             QCOMPARE(responseOf(HaProxySocket({address})), m_echoed);
         QCOMPARE(responseOf(HaProxySocket({proxy.path() + u'x'})), u"down: nothing listens at the socket"_s);
+    }
+
+    void aNodeRelaysNoChangeOfAnOlderTerm()
+    {
+        const LineServer proxy(echo), node(nodeBeside(proxy.path(), 5));
+        HaProxySocket socket = through(node.address(), raftWith(proxy.path()));
+        const QString line = u"set server shop/master addr 10.0.0.1 port 3306"_s;
+        for (const quint64 term : {0U, 4U, 5U, 6U}) {
+            socket.permitBy([term] { return term; });
+            QCOMPARE(socket.change(line).ok(), term != 4);
+            QCOMPARE(responseOf(socket), m_echoed);
+        }
     }
 
     void onlyAnOldProcessThatHangsIsLeftAloneForAWhile()

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/publishing/destinationsync.h"
 #include "server/publishing/haproxy.h"
 #include "tests/support/latch.h"
 #include "tests/support/loglines.h"
@@ -57,6 +58,24 @@ class TstHaProxyWriter : public QObject
     const InstanceKey m_named{u"db"_s, 3306};
 
 private Q_SLOTS:
+    void aNodeThatCeasesToLeadWhileItReadsChangesNothing()
+    {
+        Site site;
+        std::atomic<bool> leads = true;
+        Latch hasRead;
+        site.afterCommand = [&] {
+            leads = false;
+            hasRead.open();
+        };
+        {
+            DestinationSync sync(haProxyDestination(site.options), {[&leads] { return leads.load(); }});
+            sync.want(std::make_shared<const WantedMasters>(WantedMasters{{}, {{u"shop"_s, {u"shop"_s, dbAt(2)}}}}));
+            QVERIFY(hasRead.wait());
+        }
+        QCOMPARE(site.server().address, dbAt(1));
+        QCOMPARE(site.sessions(), u"a"_s);
+    }
+
     void aFailoverMovesTheAddressEndsItsSessionsAndIsSaved()
     {
         for (const bool hasMasterSocket : {true, false}) {
