@@ -363,7 +363,7 @@ Answer changeLink(MemoryServer &server, const QString &options, Mono now)
         return refused(number, u"This operation cannot be performed with a running replica thread"_s);
     if (link.isDamaged && server.isMariaDb())
         return refused(kDamagedRelayLog, u"Could not initialize master info structure"_s);
-    if (std::exchange(server.linkChangedAt, now) + kUnsyncedFor <= now)
+    if (std::exchange(server.linkChangedAt, server.isOn(u"sync_master_info"_s) ? kNever : now) + kUnsyncedFor <= now)
         server.syncedLink = link;
     const bool dropsRelayLog = link.stands() && !values.contains(u"RELAY_LOG_FILE"_s);
     if (dropsRelayLog && values.contains(side + u"_HOST"_s))
@@ -539,8 +539,6 @@ Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &s
         return select(server, others, m.captured(1));
     if (statement.startsWith(u"SHOW "))
         return show(server, others, statement);
-    if (server.isMariaDb() && statement == u"SET GLOBAL sync_master_info = @baton_sync")
-        return setGlobal(server, u"sync_master_info"_s, server.configured.at(u"sync_master_info"_s));
     if (const auto m = matched(u"^SET GLOBAL (\\w+) *= *(.*)$"_s, statement); m.hasMatch())
         return setGlobal(server, m.captured(1).toLower(), unquoted(m.captured(2)));
     if (const auto m = matched(with("^(START|STOP) %1 ?(\\w*)$", words.replica), statement); m.hasMatch())

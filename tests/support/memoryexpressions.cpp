@@ -48,7 +48,8 @@ public:
         ResultSet::Row row;
         for (const QString &item : splitSql(rest, u',')) {
             if (statement.startsWith(u"SET ")) {
-                BATON_CHECK(set(item.section(u'=', 0, 0).trimmed().section(u' ', -1), item.section(u'=', 1).trimmed()));
+                const QString name = item.section(u'=', 0, 0).trimmed(), value = item.section(u'=', 1).trimmed();
+                BATON_CHECK(name.startsWith(u"GLOBAL ") ? setGlobal(name, value) : set(name.section(u' ', -1), value));
                 continue;
             }
             const qsizetype as = item.lastIndexOf(u" AS ");
@@ -60,6 +61,13 @@ public:
     }
 
 private:
+    Status setGlobal(const QString &name, const QString &expression)
+    {
+        BATON_TRY(value, evaluate(expression));
+        const Answer answer = answerTo(m_server, m_others, u"SET %1 = %2"_s.arg(name, value.value_or(QString())));
+        return answer.error ? Status(*answer.error) : Status(Done{});
+    }
+
     Status set(const QString &name, const QString &expression)
     {
         static const QStringList kWithoutEffect{u"sql_mode"_s, u"character_set_client"_s, u"collation_connection"_s,

@@ -40,7 +40,7 @@ bool hasWaitingCommit(const MemoryServer &server, qint64 session)
 
 MemoryStatement::MemoryStatement(QString sql) : text(std::move(sql))
 {
-    static const QRegularExpression kOfSession(uR"(^(SET (SESSION |NAMES |@\w)|DO ))"_s);
+    static const QRegularExpression kOfSession(uR"(^(SET (SESSION |NAMES |@\w|GLOBAL \w+ = @\w)|DO ))"_s);
     static const QRegularExpression kReadsSession(uR"(_LOCK\(|CONNECTION_ID\(|[^@']@\w)"_s);
     static const QRegularExpression kChangesByItself(u"^SHOW GLOBAL STATUS|unix_now|PROCESSLIST"_s,
                                                      QRegularExpression::CaseInsensitiveOption);

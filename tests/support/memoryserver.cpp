@@ -206,6 +206,8 @@ void MemoryServer::startReplication(bool receiver, bool applier, qsizetype until
 
 void MemoryServer::stopReplication(bool receiver, bool applier)
 {
+    if (receiver && link.receiver != Thread::Stopped) // an IO thread that ends syncs the link
+        linkChangedAt = kNever;
     if (receiver) {
         link.receiver = Thread::Stopped;
         link.acknowledges = false;
