@@ -417,6 +417,9 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
     if (const Status begun = begin(record); !begun.ok())
         return {begun.error(), begun.error().message};
     if (step.kind == StepKind::RunHooks) {
+        // A rebuild's hook can take hours, in which DurabilityKeeper may need the server's lock.
+        if (!m_result.plan.successor.isValid())
+            m_jobs.endSessions();
         const Status ran = m_delegate.runHooks(step);
         return {ran, ran.ok() ? QStringLiteral("%1 done").arg(step.hooks) : ran.error().message};
     }
