@@ -3,6 +3,7 @@
 #include "server/steps/writes/endwriting.h"
 
 #include "server/mysql/dialect.h"
+#include "server/mysql/servererror.h"
 #include "server/steps/sessions/clientsessions.h"
 #include "server/steps/sessions/waitingcommits.h"
 #include "server/steps/writes/disabledevents.h"
@@ -68,6 +69,18 @@ int clearTheWay(ServerJob &job, const std::future<Status> &pending, int patience
     return ended;
 }
 
+/// MySQL goes on waiting for the lock after its client has gone. The statement could then stop a master that was not replaced after all.
+/// Returns whether it was too late for that.
+bool endGivenUpStatement(Session &another)
+{
+    const ServerSessions sessions = sessionsOf(another).valueOr({});
+    for (const ServerSession &one : sessions.list) {
+        if (one.user == sessions.account && waitsToSetReadOnly(one))
+            (void)killSession(another, one.id);
+    }
+    return saysReadOnly(another);
+}
+
 /// An old master that was restored from an older copy needs a new server_id. It still has its host, its files and its history.
 /// Returns its present id then.
 std::optional<quint32> newIdOf(Session &link, const Instance &demoted)
@@ -126,7 +139,10 @@ Result<WritingEnded> endWriting(Session &link, const Instance &demoted, std::uni
                 return link.execute(statement);
             });
         ended += clearTheWay(job, pending, patienceSeconds, inTheWay);
-        return pending.get();
+        const Status done = pending.get();
+        // The second connection is open only if the server has responded while the statement waited.
+        const bool mayStillWait = !done.ok() && isConnectionError(done.error().native) && job.link.opened();
+        return mayStillWait && endGivenUpStatement(job.link) ? Status(Done{}) : done;
     };
     BATON_CHECK(makeReadOnly(demoted));
     if (const Status same = checkIsDemoted(link, demoted); !same.ok()) {
