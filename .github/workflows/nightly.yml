@@ -27,6 +27,16 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       # Without the table, no suite is skipped because it has passed before.
       - run: rm tests/passed.tsv && ./dev test --full
+  # The full run always has the same seeds.
+  simulation-with-new-seeds:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    container:
+      image: buildpack-deps:bookworm
+      options: --init --shm-size=2g
+    steps:
+      - uses: actions/checkout@v4
+      - run: ./dev year --in-memory --acts 100000
   # MariaDB's image is Ubuntu, where Baton cannot be built.
   archive:
     runs-on: ubuntu-24.04

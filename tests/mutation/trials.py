@@ -18,7 +18,7 @@ from pathlib import Path
 from mutation.faults import Fault
 from mutation.sources import COPY
 
-MODULES = ["api", "background", "cli", "decisions", "durability", "model", "plans", "publishing", "recovery", "service",
+MODULES = ["api", "background", "cli", "decisions", "durability", "model", "plans", "publishing", "recovery", "service", "simulation",
            "usecases", "wiring"]
 BIN = COPY / "build/dev/bin"
 MEASURED = COPY / "build/reached"
