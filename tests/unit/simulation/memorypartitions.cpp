@@ -64,7 +64,11 @@ private:
                 },
                 [](const QList<InstanceKey> &) {},
                 [this] { return m_leader.real.backendSync.node(); },
-                [this](const InstanceKey &key, int) { return m_leader.servers.connect(key, !m_status.isLeader()); },
+                [this](const InstanceKey &key, int seconds) {
+                    return std::make_unique<MemoryClient>(m_leader.servers, key,
+                                                          MemoryOrigin{.isFar = !m_status.isLeader()}, 2s,
+                                                          std::chrono::seconds(seconds));
+                },
                 [this](const InstanceKey &key) { return m_leader.recoverer.standsReplaced(key); },
                 [this](const InstanceKey &key) { return m_leader.plans.closedByHand(key); },
                 [this](const InstanceKey &key) {
