@@ -210,6 +210,10 @@ Result<std::optional<Wall>> PlanTable::closedByHand(const InstanceKey &server)
         }));
     if (!isClosed)
         return std::optional<Wall>();
+    // A promotion ends that decision even if its statement has never reached the server.
+    BATON_TRY(promoted, lastPromotionOf(server));
+    if (promoted > at)
+        return std::optional<Wall>();
     BATON_TRY(by, plan(uid));
     // A switchover whose step was not rolled back may have promoted another server.
     return by.order.command == kCloseCommand || by.isSwitch() ? std::optional(at) : std::nullopt;
