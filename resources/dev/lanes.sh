@@ -117,7 +117,7 @@ prepare_lanes() {
   case " $1 " in *'console '* | *' qml '*) groups+=(screen) ;; esac
   case " $1 " in *' console '*) groups+=(desktop) ;; esac
   case " $1 " in *' packages '* | *' install '* | *' production '*) groups+=(package) ;; esac
-  case " $1 " in *' chaos '*) groups+=(pointing) ;; esac
+  case " $1 " in *' chaos '*) groups+=(pointing firewall) ;; esac
   case " $1 " in *' system-asan '* | *' system-mariadb '*) groups+=(backup) ;; esac
   case " $1 " in *' publishing '*) groups+=(paging ansible distance) ;; esac
   case " $1 " in *' system-mysql56 '*) groups+=(npm) ;; esac
@@ -279,15 +279,12 @@ lane_chaos() {
   python_lane system --chaos
 }
 
-# What draws a life is tested first; then two short ones are lived, the same each time: with one Baton, and with three.
+# The driver is tested first. Two short runs follow, the same each time: with one Baton node, and with three.
 lane_year() {
   local before=0 left_out=0
   python_lane year.selftest
   [ "$failed" -eq 0 ] || return 0
   before=$passed
-  python_lane year.selfrepair.selftest
-  [ "$failed" -eq 0 ] || return 0
-  before=$((before + passed))
   python_lane year --seed 42 --acts 14 --seconds 120 --shorten 0
   if [ "$failed" -eq 0 ]; then
     before=$((before + passed)) left_out=$skipped skipped=0

@@ -15,6 +15,7 @@ packages_screen="xvfb xauth fonts-noto-cjk"
 packages_desktop="dbus-daemon dbus-bin gnome-keyring dunst"
 packages_demo="mariadb-server python3 python3-pymysql python3-cryptography python3-jsonschema iproute2 curl jq sqlite3"
 packages_pointing="bind9 bind9-dnsutils iputils-arping"
+packages_firewall="iptables"
 packages_distance="vde-switch vde-wirefilter"
 packages_backup="mariadb-backup"
 packages_paging="prometheus-alertmanager"
@@ -40,6 +41,7 @@ why_of() {
     desktop) echo "to try the console with a keyring and with notifications" ;;
     demo) echo "to start real servers and talk to them" ;;
     pointing) echo "to try the hooks that move an address or a name in DNS" ;;
+    firewall) echo "to make a request arrive late" ;;
     distance) echo "to delay packets between servers" ;;
     backup) echo "to try the hook that copies a MariaDB server" ;;
     paging) echo "to send alerts to a real Alertmanager" ;;

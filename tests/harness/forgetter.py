@@ -8,13 +8,13 @@ import threading
 
 
 class Forgetter:
-    """Passes connections on to a port of this machine, and closes the first one whose request has `word` in it when its answer comes.
+    """Passes connections on to a port, and closes the first one whose request has `word` in it when its answer comes.
 
         with Forgetter(port, "graceful-master-takeover") as lossy: ... http://127.0.0.1:{lossy.port}
     """
 
-    def __init__(self, port: int, word: str) -> None:
-        self._to, self._word = port, word.encode()
+    def __init__(self, port: int, word: str, host: str = "127.0.0.1") -> None:
+        self._to, self._word = (host, port), word.encode()
         self.lost = threading.Event()
         self._listener = socket.create_server(("127.0.0.1", 0))
         self.port: int = self._listener.getsockname()[1]
@@ -33,7 +33,7 @@ class Forgetter:
                 threading.Thread(target=self._serve, args=(client,), daemon=True).start()
 
     def _serve(self, client: socket.socket) -> None:
-        with client, contextlib.suppress(OSError), socket.create_connection(("127.0.0.1", self._to)) as service:
+        with client, contextlib.suppress(OSError), socket.create_connection(self._to) as service:
             asked = bytearray()
             threading.Thread(target=self._pass_on, args=(client, service, asked), daemon=True).start()
             while answer := service.recv(65536):

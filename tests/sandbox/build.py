@@ -9,6 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 from collections.abc import Iterator
 
 from . import admin, grants, network, shapes, template, topology
+from .disk import Disk
 from .errors import SandboxError
 from .flavours import flavour
 from .flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
@@ -40,6 +41,7 @@ class Plan:
     distinct_ports: bool = False
     hosts: tuple[str, ...] = ()
     own_my_cnf: bool = False
+    disks: bool = False
 
     def check(self, grants_file: str | None, baton: str | None) -> list[str]:
         """Checks that the plan is possible, before anything is made; returns the grants for Baton's account."""
@@ -80,7 +82,7 @@ def build(plan: Plan, rights: list[str], say) -> Iterator[list[Node]]:
             network.Network(plan.name, [*(node.name for node in nodes), *plan.hosts]).create()
         say(f"starting {plan.count} × {plan.flavor} {kind.version()}")
         with ThreadPoolExecutor(min(plan.count, 8)) as pool:
-            list(pool.map(lambda node: _start(node, source), nodes))
+            list(pool.map(lambda node: _start(node, source, plan.disks), nodes))
             list(pool.map(Node.await_ready, nodes))
         yield nodes
         if plan.semi_sync:
@@ -98,9 +100,11 @@ def build(plan: Plan, rights: list[str], say) -> Iterator[list[Node]]:
     yield nodes
 
 
-def _start(node: Node, source: pathlib.Path) -> None:
+def _start(node: Node, source: pathlib.Path, has_disk: bool) -> None:
     pathlib.Path(node.folder).mkdir()
     copy_tree(source / "data", node.data)
+    if has_disk:
+        Disk(node.data).__enter__()  # until the sandbox is removed
     (pathlib.Path(node.folder) / "tmp").mkdir()
     node.my_cnf.touch()
     node.spawn()

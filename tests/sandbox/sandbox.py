@@ -12,6 +12,7 @@ import subprocess
 
 from . import topology
 from .build import Plan, build
+from .disk import Disk
 from .errors import SandboxError
 from .flavours import flavour as flavour_of
 from .network import Network
@@ -36,17 +37,18 @@ class Sandbox:
            semi_sync: bool = False, timeouts: str = "shipped", netns: bool = False, base_port: int = 22001,
            grants: str | None = None, baton: str | None = None, bind: str | None = None, replace: bool = False,
            options: tuple[str, ...] = (), distinct_ports: bool = False, hosts: tuple[str, ...] = (), own_my_cnf: bool = False,
-           say=lambda text: None) -> "Sandbox":
+           disks: bool = False, say=lambda text: None) -> "Sandbox":
         """Starts servers and returns when all of them replicate. On an error nothing is left behind.
 
         grants/baton: where Baton's rights are taken from (see grants.py). bind: another address to listen on than
         127.0.0.1. replace: end a sandbox of this name first. options: more of every server's, to encrypt for example. say: is told what happens.
         distinct_ports: also with netns, where each server otherwise has 3306. hosts: with netns, more members without a server.
         own_my_cnf: each server reads its `my_cnf`, which is empty, and has its built-in defaults for read_only and for syncing and recovery.
+        disks: each data directory is a `Disk`, whose power can be cut.
         """
         plan = Plan(name=name, flavor=flavor, count=nodes, shape=shape, gtid=gtid, semi_sync=semi_sync,
                     timeouts=timeouts, netns=netns, base_port=base_port, bind=bind, folder=folder_of(name), options=tuple(options),
-                    distinct_ports=distinct_ports, hosts=hosts, own_my_cnf=own_my_cnf)
+                    distinct_ports=distinct_ports, hosts=hosts, own_my_cnf=own_my_cnf, disks=disks)
         if replace and plan.folder.exists():
             cls.get(name).down()
         rights = plan.check(grants, baton)
@@ -92,6 +94,8 @@ class Sandbox:
             node.end()
         if self.network:
             self.network.remove()
+        for image in self.folder.glob("*/*.ext4"):
+            Disk(image.with_suffix("")).__exit__()
         shutil.rmtree(self.folder, ignore_errors=True)
 
     def __enter__(self) -> "Sandbox":

@@ -12,6 +12,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+import threading
 import time
 from typing import NamedTuple
 
@@ -50,6 +51,7 @@ class Writer:
         self._process: subprocess.Popen | None = None
         self._file: pathlib.Path | None = None
         self._read, self._acks, self._errors = 0, [], []
+        self._reading = threading.Lock()
 
     def start(self, seconds: float = 10) -> "Writer":
         """Starts it and waits for its first acknowledgement, unless `seconds` is 0."""
@@ -100,7 +102,8 @@ class Writer:
     def acks(self) -> list[Ack]:
         """All acknowledgements so far, in the order they came."""
         if self._process is not None:
-            self._take()
+            with self._reading:
+                self._take()
         return self._acks
 
     def acknowledged(self) -> list[int]:

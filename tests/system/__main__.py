@@ -29,7 +29,7 @@ from sandbox.programs import PROGRAMS, version
 
 from . import core, keptlogs, stage
 from .failover import fleet
-from .network import besetting, chaos
+from .network import chaos
 from .publishing import pointing
 
 LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "sampling", "crashing", "gates", "mistaking",
@@ -42,7 +42,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "policies", "semisyncfacts",
         "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins", "draining", "cloning",
         "powerfailures", "laterequests")
-CHAOS = ("parting", "flapping", "healing", "splitting", "pointing", "durability", "repairing")
+CHAOS = ("chaos", "parting", "splitting", "pointing", "durability", "repairing")
 PUBLISHING = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging", "wrongroutes", "proxyfaults",
               "drilling", "sites", "patching", "farapart", "formerleaders")
 PUBLISHING_SLOWLY = ("findingslowly",)
@@ -306,7 +306,7 @@ def main() -> int:
     else:
         tests = tests_of(modules, options.names, everything)
     if options.chaos:
-        tests += [test for test in chaos.cells(options.long) + besetting.cells(options.long) + pointing.cells(options.long)
+        tests += [test for test in chaos.cells(options.long) + pointing.cells(options.long)
                   if not options.names or any(word in sentence(test) for word in options.names)]
     counts = run(tests, options.jobs)
     if chaos.Chaos.results:

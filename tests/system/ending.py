@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What `./dev year` asks at rest, asked once more when a scenario has passed."""
+"""The soak test's checks of the roles, once more when a scenario has passed."""
 
 from collections.abc import Iterator
 
@@ -8,26 +8,23 @@ import pymysql
 from harness import Baton
 from sandbox import Node, Sandbox, TooLate, process
 from sandbox.flavours import flavour
-from year.fleet import Fleet
-from year.questions import all_follow, one_writer, reported
+from year.checks import all_replicate, one_writable
+from year.view import View
 
 from . import servers
 
 RESTS_IN = 60  # seconds after the last act of a scenario; enough for a busy machine, since there is no second try
 
 
-class Ending(Fleet):
-    """The servers and the Baton of a scenario, as the questions want them. It starts and ends nothing."""
-
+class Ending(View):
     def __init__(self, sandbox: Sandbox, baton: Baton) -> None:
-        self.sb, self.baton, self.kind = sandbox, baton, flavour(sandbox.settings["flavor"])
-        self.stopped: set[str] = set()
+        super().__init__(sandbox, baton)
         # People may have stopped any of them. Then Baton has to report it.
         self.outside = {node.name for node in sandbox.nodes}
 
     def complaints(self) -> list[str]:
         try:
-            return list(one_writer(self, [])) or [*nothing_alone(self), *all_follow(self, [])]
+            return list(one_writable(self)) or [*nothing_alone(self), *all_replicate(self)]
         except (pymysql.MySQLError, OSError) as error:
             return [f"a server does not respond: {error}"]
 
@@ -44,11 +41,11 @@ class Ending(Fleet):
             raise AssertionError(f"it does not end well: {'; '.join(said)} ({self.picture()})") from error
 
 
-def nothing_alone(fleet: Fleet) -> Iterator[str]:
+def nothing_alone(view: View) -> Iterator[str]:
     """What a server has must be on the master, or Baton reports that server."""
-    master, known = fleet.master(), reported(fleet)
-    errant = fleet.sb.errant(master.name)
-    for node in fleet.running:
+    master, known = view.master(), view.reported()
+    errant = view.sb.errant(master.name)
+    for node in view.running:
         if node is master or node.name in known or has_other_masters(node):
             continue
         if node.name in errant:

@@ -1,142 +1,226 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Whatever befalls a cluster under writes: acknowledged rows are there, no two servers acknowledge at once, and all end
-up in one cluster."""
+"""One kind of failure at a time, under writes. Each cell of the table is a test of its own, and the soak test's checks judge it."""
 
+import concurrent.futures
 import itertools
-import os
-import pathlib
-import threading
+import socket
+import struct
 import unittest
-from typing import NamedTuple
+from collections.abc import Callable
+from typing import Any, NamedTuple
 
+import pymysql
+from harness import wire
+from harness.laterequest import LateRequest
+from harness.wrongclock import TOLD
+from sandbox import now
 from sandbox.flavours import USUAL, flavour
+from sandbox.writer_process import ACCOUNT
+from year import checks, driver
+from year.table import parse
 
 from .. import servers
-from ..failover.killing import Failover, address_of
-from .ordeals import ORDEALS, Ordeal
-from ..switchover.switching import Switcher
+from .driven import Driven
 
-CONVERGES_IN = 60  # seconds after the last repair
 REPLICATION = {True: "semi-sync", False: "asynchronous"}
 PAUSE = 0.1  # seconds without an acknowledgement that count as an outage
 
 
-class Result(NamedTuple):
-    outage: str  # milliseconds
-    lost: str
-    verdict: str
+class Case(NamedTuple):
+    title: str
+    events: str | Callable[["Chaos"], None]
+    short: tuple[str, ...] = ()  # the servers on which the short form has it; with a + they have semi-sync
+    replaced: bool | None = True  # whether n1 is not the master any more; None: either may be right
+    timeouts: str = "shipped"  # the servers'
+    settings: dict[str, Any] = {}  # Baton's, with semi-sync
+    hooks: str = "PreFailoverProcesses"  # the ones that wait for a fault `at hook`
+    clock_is_wrong: bool = False  # the leader's, from before the events
 
 
-@unittest.skipIf(os.getuid() != 0, "network namespaces need root")
-class Chaos(Switcher, Failover):
-    """Each cell of the table is a test of its own."""
-
-    nodes, netns = 4, True
+class Chaos(Driven):
+    case: Case
     lasts = 20
-    ordeal: Ordeal
-    results: dict[tuple, Result] = {}  # by scenario, servers, replication: a repeated test counts once
-    _lock = threading.Lock()
+    ends_otherwise = "the driver has judged the round"
+    results: dict[tuple[str, str, str], tuple[str, str, str]] = {}  # a repeated test counts once
 
     def configured(self) -> dict:
-        self.failover_begins, self.failover_goes_on = (pathlib.Path(self.sb.folder) / name for name in ("begins", "goes-on"))
-        held = f"touch {self.failover_begins}; until [ -e {self.failover_goes_on} ]; do sleep 0.02; done"
-        return (super().configured() | {"RejoinOldMaster": True, "RecoverNonWriteableMaster": True}
-                | (self.ordeal.safeguards if self.acknowledging else {})
-                | ({"PreFailoverProcesses": [held]} if self.ordeal.is_held else {}))
+        return ({"RejoinOldMaster": True, "RecoverNonWriteableMaster": True, "ReplicationCredentialsQuery": servers.CREDENTIALS_QUERY}
+                | ({self.case.hooks: [self.cluster.gated_hook]} if "at hook" in self.events else {})
+                | (self.case.settings if self.acknowledging else {}))
 
-    def endures(self) -> None:
-        self.application = self.sb.writer(rate=50, timeout=0.5, home=self.ordeal.home)
-        beside = self.sb.writer(rate=50, nodes=["n1"], home="n1")  # it does not know of a successor
-        try:
-            with self.application, beside:
-                self.ordeal.befall(self)
-                master = self.wait(self.converged, CONVERGES_IN, "there is not one cluster again")
-                self.application.await_ack(self.application.acks()[-1].at, 10, node=master.name)
-            verdict = self.judged(master, beside)
-        except BaseException:
-            self.tell("-", "-", "FAILED")
-            raise
-        self.tell(f"{self.outage():,.0f}", str(len(self.lost(master, beside))), verdict)
-
-    # ---- what must be true ---------------------------------------------------------------------------
-    def converged(self):
-        """The only server that takes writes, once every server is below it or accounted for; else None."""
-        masters = [node for node in self.sb.nodes if servers.writeable(node)]
-        if len(masters) != 1 or servers.source_of(masters[0]):
-            return None
-        return masters[0] if all(self.place(node, masters[0]) is not None for node in self.sb.nodes) else None
-
-    def place(self, node, master) -> str | None:
-        """Empty when the node replicates from the master, perhaps through others; its fate, where a record tells that;
-        else None."""
-        if node is master:
-            return ""
-        source = servers.source_of(node)
-        if not source:
-            own = len(servers.rows_of(node) - servers.rows_of(master))
-            told = [line for one in self.baton.recoveries() for line in self.log_lines(one["UID"])]
-            named = any(node.address in line and f"it has {own} transaction" in line for line in told)
-            return f"{node.name} stays alone with {own} of its own" if own and named else None
-        above = self.place(self.sb.node(source), master)
-        if above == "":
-            return "" if servers.follows(node, master if source == master.address else self.sb.node(source)) else None
-        own = len(servers.rows_of(node) - servers.rows_of(master))
-        lost = [address_of(key) for one in self.baton.recoveries() for key in one["LostReplicas"]]
-        return f"{node.name} stays below it with {own} of its own" if own and above and node.address in lost else None
-
-    def judged(self, master, beside) -> str:
-        """Checks the end, and returns the fates of all servers that are not below the master."""
-        if self.ordeal.replaced is not None:
-            self.assertEqual(master.name != "n1", self.ordeal.replaced, f"{master.name} is the master")
-        outside = {node.name: place for node in self.sb.nodes if (place := self.place(node, master))}
-        for node in self.sb.nodes:
-            if node.name not in outside:
-                self.wait(lambda one=node: servers.rows_of(one) == servers.rows_of(master), 20, f"{node.name} has the same rows")
-        lost = self.lost(master, beside)
+    def play(self) -> None:
+        cluster, case, cell = self.cluster, self.case, (self.case.title, self.kind.name, REPLICATION[self.acknowledging])
+        self.results[cell] = ("-", "-", "FAILED")
+        driver.begin(cluster)
+        with self.lasting:
+            if case.clock_is_wrong:
+                self.inflict("ahead baton")
+                self.wait(lambda: TOLD in self.baton.log_text(), 30, "it reports its clock")
+            is_list = isinstance(case.events, str)
+            result = driver.play(cluster, parse(case.events)) if is_list else driver.play(cluster, (), lambda: case.events(self))
+        self.assert_passed(result)
+        self.assertFalse([line for line in result.lines if "moment has not come" in line])
+        self.assertIn(case.replaced, (None, cluster.master().name != "n1"), cluster.picture())
         if self.acknowledging:
-            self.assertEqual(lost, set(), "acknowledged rows are lost")
-            self.assert_one_at_a_time(beside)
-        theirs = [servers.rows_of(self.sb.node(name)) for name in outside]
-        self.assertLessEqual(lost, set().union(*theirs), "acknowledged rows are lost, and no record says so")
-        return ", ".join([f"{master.name} is the master", *outside.values()])
+            self.assert_one_at_a_time()
+        if cluster.deposed:
+            self.assertNotRegex(cluster.deposed[0].log_text(cluster.deposed[1]), "accepts writes|writable again", "it has gone on")
+        times = [ack.at for ack in cluster.applications[0].acks()]
+        outage = sum(after - before for before, after in itertools.pairwise(times) if after - before > PAUSE)
+        self.results[cell] = (f"{outage * 1000:,.0f}", str(len(cluster.excused)), cluster.picture())
 
-    def lost(self, master, beside) -> set[int]:
-        return set(self.application.lost(master.name)) | set(beside.lost(master.name))
+    def assert_one_at_a_time(self) -> None:
+        """Once another server has acknowledged a row, n1 acknowledges none that is sent afterwards; and no third one takes over."""
+        acks, first = self.cluster.acks(), self.sb.master.address
+        moved = min((ack.at for ack in acks if ack.node != first), default=now())
+        self.assertEqual([ack for ack in acks if ack.node == first and ack.sent > moved], [], "two servers acknowledged")
+        self.assertLessEqual(len({ack.node for ack in acks}), 2)
 
-    def assert_one_at_a_time(self, beside) -> None:
-        """A server that acknowledged before another one took over never does so again."""
-        acks = sorted([*self.application.acks(), *beside.acks()], key=lambda ack: ack.at)
-        order = [address for address, _ in itertools.groupby(ack.node for ack in acks)]
-        self.assertEqual(len(order), len(set(order)), f"two servers acknowledged: {order}")
+    # ---- the cases that wait for something on their way --------------------------------------------
+    def await_rows(self, count: int) -> None:
+        wanted = len(self.cluster.applications[0].acks()) + count
+        self.wait(lambda: len(self.cluster.applications[0].acks()) > wanted, 20, "writes go on")
 
-    def outage(self) -> float:
-        """Milliseconds in which the application could not write."""
-        times = [ack.at for ack in self.application.acks()]
-        return 1000 * sum(after - before for before, after in itertools.pairwise(times) if after - before > PAUSE)
+    def await_new_master(self) -> None:
+        self.cluster.applications[0].await_ack(now(), 40, other_than="n1")
 
-    def tell(self, outage: str, lost: str, verdict: str) -> None:
-        with Chaos._lock:
-            self.results[ORDEALS.index(self.ordeal), self.kind.name, REPLICATION[self.acknowledging]] = Result(outage, lost, verdict)
+    def replicas_cut_off(self) -> None:
+        with self.fault("cut n1/replicas"):
+            self.wait(lambda: all(node.replica_status().io == "Connecting" for node in self.sb.nodes[1:]), 30, "the replicas notice")
+
+    def relay_logs_lost(self) -> None:
+        """A replica with received but unapplied transactions dies with the master."""
+        replica = self.sb.node("n2")
+        with servers.root_session(replica) as session, self.lasting:
+            session("LOCK TABLES test_baton.acknowledged READ")
+            self.await_rows(20)
+            self.inflict("kill n1")
+            with self.fault("kill n2"):
+                for path in replica.data.glob("relay*"):
+                    path.unlink()
+                self.await_new_master()
+            self.wait(lambda: servers.source_of(replica) != self.sb.master.address, 40, "n2 gets the new master")
+
+    def best_replica_dies(self) -> None:
+        """Only n2 has received the master's last writes."""
+        def await_refusal(words: str) -> None:
+            self.wait_finding("n1", lambda one: words in one["evidence"]["gate"]["why"], "the loss is refused", 30)
+        with self.fault("cut n1/n3+n4"), self.lasting:
+            self.await_rows(10)
+            self.inflict("kill n1")
+            with self.fault("kill n2"):
+                await_refusal("MaxLostTransactions") if self.acknowledging else self.await_new_master()
+            if self.acknowledging:
+                await_refusal("in the restart of")  # only an operator can know that it had applied its relay log before it died
+                self.baton.api(f"recover/{self.sb.master.address.replace(':', '/')}")
+                self.await_new_master()
+
+    def master_flaps(self) -> None:
+        """It hangs whenever Baton has seen it well, and goes on whenever Baton has noticed."""
+        for _ in range(4):
+            with self.fault("hang n1"):
+                self.wait(lambda: self.baton.recoveries() or self.baton.finding("n1"), 30, "Baton notices")
+            self.wait(lambda: self.baton.recoveries() or self.baton.instance("n1")["IsLastCheckValid"], 30, "Baton sees it again")
+
+    def death_is_unseen(self) -> None:
+        with self.lasting:
+            with self.fault("cut baton"):
+                self.wait_finding("n1", lambda one: one["evidence"]["verdict"] == "no-witness", "Baton knows that it is cut off", 40)
+                self.inflict("kill n1")
+                self.assertEqual(self.baton.recoveries(), [])
+            self.await_new_master()
+
+
+CASES = (
+    Case("the master is killed", "kill master", ("mariadb",)),
+    Case("the master hangs", "hang master"),
+    Case("the master is isolated", "cut master"),
+    Case("the replicas are cut off from the master", Chaos.replicas_cut_off, ("mariadb+",), replaced=False, timeouts="tuned"),
+    Case("the master dies, and a replica loses its relay logs", Chaos.relay_logs_lost, ("mysql97+",), timeouts="tuned"),
+    Case("the master dies with its best replica", Chaos.best_replica_dies, ("mariadb+", "mariadb"), timeouts="tuned",
+         settings={"MaxLostTransactions": 0}),
+    Case("the master comes and goes", Chaos.master_flaps, replaced=None),
+    Case("the master hangs every other second", ", ".join(["hang n1 1 at 0.8"] * 6), ("mariadb+", "mysql97+"), replaced=None),
+    Case("the candidate dies during the failover", "kill master & kill target at hook", ("mysql97",), timeouts="tuned"),
+    Case("the master dies while Baton is cut off from everybody", Chaos.death_is_unseen, ("mariadb",)),
+    Case("Baton is killed when it stops IO threads", "kill master & kill baton at stop-receiver"),
+    Case("Baton is killed when it lets the candidate apply", "kill master & kill baton at drain"),
+    Case("Baton is killed when it promotes", "kill master & kill baton at set-writeable", ("mariadb+",)),
+    Case("Baton is killed when it repoints", "kill master & kill baton at point-to"),
+)
+OF_THE_LEADER = {"is killed": "kill baton@", "hangs": "hang baton@", "is isolated": "cut baton@", "has a wrong clock": "kill baton@",
+                 "has a full disk": "fill baton@", "is killed with all": "kill batons 1@ & kill baton@"}
+PLANS = {"at rest": "*", "in a failover": "kill master & *", "in a switchover": "switchover replica1 & *",
+         "in a rebuild": "detach 2, rebuild 1 & *, rebuild 2"}
+SHORT = "the leader of 5 is isolated in a switchover"
+
+
+def _test(case: Case, **attributes: object) -> unittest.TestCase:
+    method = f"test_{case.title} ({attributes['flavor']}, {REPLICATION[attributes['semi_sync']]})".replace(" ", "_")
+    events = (case.events if isinstance(case.events, str) else "") + (" & ahead baton" if case.clock_is_wrong else "")
+    return type("Chaos", (Chaos,), attributes | {"case": case, "timeouts": case.timeouts, "events": events, method: Chaos.play})(method)
 
 
 def cells(long: bool) -> list[unittest.TestCase]:
-    """A test for each scenario, or one for each scenario, kind of server and of replication."""
-    tests = []
-    for ordeal in ORDEALS:
-        for kind in map(flavour, USUAL):
-            for semi_sync in (True, False) if kind.semi_sync else (False,):
-                if not long and kind.name + "+" * semi_sync not in ordeal.short:
-                    continue
-                method = f"test_{ordeal.title} ({kind.name}, {REPLICATION[semi_sync]})".replace(" ", "_")
-                made = type("Chaos", (Chaos,), {"ordeal": ordeal, "timeouts": ordeal.timeouts, "flavor": kind.name, "semi_sync": semi_sync,
-                                                method: Chaos.endures})
-                tests.append(made(method))
+    """Each case on each kind of server and of replication, and each fault of a raft leader in each plan; or the short form."""
+    tests = [_test(case, flavor=kind.name, semi_sync=semi_sync) for case in CASES for kind in map(flavour, USUAL)
+             for semi_sync in {kind.semi_sync, False} if long or kind.name + "+" * semi_sync in case.short]
+    for size, fault, plan in itertools.product((3, 5), OF_THE_LEADER, PLANS):
+        case = Case(f"the leader of {size} {fault} {plan}",
+                    PLANS[plan].replace("*", OF_THE_LEADER[fault].replace("@", "" if plan == "at rest" else " at hook")),
+                    replaced="failover" in plan, timeouts="tuned", clock_is_wrong="clock" in fault,
+                    hooks="RebuildOldMasterProcesses" if "rebuild" in plan else "PreFailoverProcesses")
+        if long or case.title == SHORT:
+            tests.append(_test(case, flavor="mariadb", semi_sync=True, nodes=3, batons=size))
     return tests
 
 
 def table() -> str:
-    rows = [("SCENARIO", "SERVERS", "REPLICATION", "OUTAGE ms", "LOST", "VERDICT"),
-            *((ORDEALS[index].title, *kind, *result) for (index, *kind), result in sorted(Chaos.results.items()))]
+    rows = [("SCENARIO", "SERVERS", "REPLICATION", "OUTAGE ms", "LOST", "AT THE END"),
+            *((*cell, *result) for cell, result in sorted(Chaos.results.items()))]
     widths = [max(len(row[column]) for row in rows) for column in range(6)]
-    return "\n".join("  ".join(text.ljust(width) for text, width in zip(row, widths)).rstrip() for row in rows)
+    return "\n".join("  ".join(text.ljust(width) for text, width in zip(row, widths, strict=True)).rstrip() for row in rows)
+
+
+class PowerFailures(Driven):
+    """They are real: servers that sync nothing lose acknowledged rows in one, although a kill takes none from them."""
+
+    nodes, semi_sync, timeouts, events = 2, True, "tuned", "power servers"
+    options = ("--sync-binlog=0", "--innodb-flush-log-at-trx-commit=2", "--innodb-flush-log-at-timeout=2700")
+    ends_otherwise = "only the rows matter"
+
+    def rows_lost_by(self, fault: str) -> int:
+        self.cluster.mark_as_established()
+        with self.cluster.writer(rate=200) as writer:
+            self.wait(lambda: len(writer.acks()) > 50, 60, "rows are acknowledged")
+            with self.fault(fault):
+                writer.stop()
+        return len(checks.lost_rows(self.cluster))
+
+    def test_rows_are_lost_when_nothing_is_synced(self) -> None:
+        self.assertGreater(self.rows_lost_by("power servers"), 0)
+
+    def test_a_kill_loses_none_of_them(self) -> None:
+        self.assertEqual(self.rows_lost_by("kill servers"), 0)
+
+    def test_no_row_is_lost_when_each_commit_is_synced(self) -> None:
+        for node in self.sb.nodes:
+            node.sql("SET GLOBAL sync_binlog = 1, GLOBAL innodb_flush_log_at_trx_commit = 1")
+        self.assertEqual(self.rows_lost_by("power servers"), 0)
+
+
+class LateRequests(Driven):
+    nodes, events = 2, "cut baton at late-writable"
+
+    def test_a_request_takes_effect_after_its_sender_has_reset_the_connection(self) -> None:
+        master, network, insert = self.sb.master, self.sb.network, "INSERT INTO test_baton.acknowledged VALUES (7, 0)"
+        connection = pymysql.connect(defer_connect=True, autocommit=True, read_timeout=1, **ACCOUNT)
+        connection.connect(link := wire.connect(master.host, master.port, 30, network.namespace("ctl")))
+        link.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+        with LateRequest(network, ["ctl"], ["n1"], insert) as request, concurrent.futures.ThreadPoolExecutor(1) as pool:
+            sending = pool.submit(connection.query, insert)
+            self.assertEqual(self.wait(request.catch, 30, "the request is sent"), ("ctl", "n1"))
+            self.assertRaises(pymysql.OperationalError, sending.result)
+            self.assertEqual(servers.rows_of(master), set())
+        self.wait(lambda: servers.rows_of(master) == {7}, 30, "the request takes effect")

@@ -1,104 +1,122 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Networks that fail: packets vanish between Baton, the master and the replicas. Needs network namespaces."""
+"""Without a policy: networks that make a running master look dead, or that cut it off, and what Baton reports then."""
 
-import os
-import time
-import unittest
+from sandbox import now
+from year import moments
 
 from .. import servers
 from ..failover.killing import Failover
+from .driven import Driven
 
 
-@unittest.skipIf(os.getuid() != 0, "network namespaces need root")
-class Parted(Failover):
+class Parted(Driven, Failover):
     flavor = "mariadb"
-    netns = True
+
+    def assert_no_recovery_for(self, seconds: float) -> None:
+        self.holds_for(seconds, lambda: not self.baton.recoveries(), "Baton failed over")
+
+    def await_verdict(self, verdict: str) -> dict:
+        return self.wait_finding("n1", lambda one: one["evidence"]["verdict"] == verdict, verdict, 20)["evidence"]
 
 
-class CutOff(Parted):
-    """A server that only Baton cannot reach is not dead."""
+class LeftAlone(Parted):
+    """No failover happens, and each problem comes with the reason for that."""
 
-    def test_a_master_that_only_baton_cannot_reach_is_not_dead(self):
-        self.sb.cut("ctl", "n1")
-        found = self.wait_finding("n1", lambda one: one["evidence"]["verdict"] == "master-alive", "it lives", 20)
-        self.assertIn("but is up", found["evidence"]["why"])
-        self.assertTrue(found["evidence"]["gate"]["remedy"])
-        self.holds_for(8, lambda: not self.baton.recoveries(), "Baton failed over")
-        self.sb.mend("ctl", "n1")
-        self.wait(lambda: self.baton.finding("n1") is None, 20, "the finding is closed")
-        self.assert_no_failover()
-        self.assert_explained()
-
-    def test_with_traffic_that_baton_does_not_see_no_receiver_is_touched(self):
-        with servers.LocalClient(self.sb.master, 1):
-            connected = [self.thread_of(node) for node in self.sb.nodes[1:]]
-            self.sb.cut("ctl", "n1")
-            self.wait_finding("n1", lambda one: one["evidence"]["verdict"] == "master-alive", "it lives", 20)
-            self.holds_for(6, lambda: not self.baton.recoveries(), "Baton failed over")
-            self.assertEqual([self.thread_of(node) for node in self.sb.nodes[1:]], connected, "an IO thread was restarted")
-        self.assert_no_failover()
-
-    def thread_of(self, node) -> int:
-        """The id of the receiver's thread, which is another one after a restart."""
-        return node.value("SELECT ID FROM information_schema.PROCESSLIST WHERE USER='system user' "
-                          "AND STATE LIKE 'Waiting for % to send event'")
+    def tearDown(self) -> None:
+        if self._remarks() == self._remarks_before:
+            self.assert_no_failover()
+            self.assert_explained()
+        super().tearDown()
 
 
-class CutOffFromAll(Parted):
+class CutOff(LeftAlone):
     lasts = 30
 
+    def test_a_master_that_only_baton_cannot_reach_is_not_dead(self):
+        with self.fault("cut baton/n1"):
+            evidence = self.await_verdict("master-alive")
+            self.assertIn("but is up", evidence["why"])
+            self.assertTrue(evidence["gate"]["remedy"])
+            self.assert_no_recovery_for(8)
+        self.wait(lambda: self.baton.finding("n1") is None, 20, "the finding is closed")
+
+    def test_with_traffic_that_baton_does_not_see_no_receiver_is_touched(self):
+        def io_threads() -> list[int]:
+            """Their ids, which are others after a restart."""
+            return [node.value("SELECT ID FROM information_schema.PROCESSLIST WHERE USER='system user' "
+                               "AND STATE LIKE 'Waiting for % to send event'") for node in self.sb.nodes[1:]]
+        with self.cluster.writer(rate=50):
+            before = self.wait(lambda: all(found := io_threads()) and found, 20, "the IO threads wait")
+            self.inflict("cut baton/n1")
+            self.await_verdict("master-alive")
+            self.assert_no_recovery_for(6)
+        self.wait(lambda: io_threads() == before, 10, "no IO thread was restarted")
+
     def test_a_baton_that_reaches_nobody_for_20_seconds_does_nothing(self):
-        with servers.LocalClient(self.sb.master, 1):
-            self.sb.cut("ctl", "all")
-            self.holds_for(20, lambda: not self.baton.recoveries(), "Baton failed over")
-            found = self.wait_finding("n1", lambda one: True, "something is said")
-            self.assertEqual(found["evidence"]["verdict"], "no-witness", found)
-            self.assertIn("network", found["evidence"]["remedy"])
-            self.sb.mend("ctl", "all")
-            self.wait(lambda: not self.baton.findings(), 30, "all findings are closed")
-        self.assert_no_failover()
-        self.assert_explained()
+        with self.cluster.writer(rate=50), self.fault("cut baton"):
+            self.assert_no_recovery_for(20)
+            self.assertIn("network", self.await_verdict("no-witness")["remedy"])
+        self.wait(lambda: not self.baton.findings(), 30, "all findings are closed")
+
+    def test_a_baton_without_a_route_says_so_once_and_calls_no_server_dead(self):
+        def said() -> int:
+            return self.baton.log_text().count("this machine has no route to the servers")
+        with self.fault("unroute baton"):
+            self.wait(said, 15, "Baton says what is wrong")
+            self.holds_for(8, lambda: not self.baton.findings(), "a server is called dead")
+            self.assertEqual((said(), self.store("SELECT COUNT(*) FROM topology_failure_detection")), (1, [(0,)]))
+        self.wait(lambda: "can be reached from here again" in self.baton.log_text(), 20, "Baton reaches them again")
+        self.wait(lambda: self.baton.instance("n1")["IsLastCheckValid"] and not self.baton.finding("n1"), 20, "the master is well again")
 
 
-class RetrySleep(Parted):
+class Healed(LeftAlone):
+    """Replicas were cut off from a semi-sync master that went on alone: its old dump threads still hold locks when they return."""
+
+    semi_sync, timeouts, lasts = True, "tuned", 60
+
+    def test_a_master_whose_replicas_return_after_a_cut_is_left_alone(self):
+        self.sb.master.sql("SET GLOBAL rpl_semi_sync_master_timeout = 500")
+        writer = self.cluster.writer(rate=200).start()
+        with self.fault("cut n1/replicas"):
+            self.assert_no_recovery_for(40)
+        self.assert_no_recovery_for(20)
+        writer.await_ack(now(), 5, node="n1")
+
+
+class RetrySleep(LeftAlone):
     """Replicas that wait up to a minute for their next attempt, and still show the error of an outage that is over."""
 
-    begins = False
-    lasts = 20
+    begins, lasts = False, 20
 
     def test_old_errors_do_not_testify_when_baton_alone_is_cut_off(self):
         self.baton.start()
         self.store("INSERT INTO global_recovery_disable (disable_recovery) VALUES (1)")
-        self.baton.discover("n1")
-        self.baton.wait_discovered("n1", 4)
+        self.cluster.start()
         self.outage()
-        self.baton.discover("n1")  # asks it at once: it answers, after the outage
+        self.baton.discover("n1")  # asks it at once: it responds, after the outage
         self.store("DELETE FROM global_recovery_disable")
         self.cut_off()
 
     def test_old_errors_do_not_testify_for_a_baton_that_was_not_there(self):
         self.outage()
         self.baton.start()
-        for node in self.sb.nodes:  # the master cannot tell of replicas that are not connected
+        for node in self.sb.nodes:  # the master does not list replicas that are not connected
             self.baton.discover(node.name)
+        self.baton.api(f"set-cluster-alias/{self.sb.master.address}?alias=shop")
         self.cut_off()
 
     def outage(self) -> None:
-        self.sb.fault("n1", "stop")
-        self.wait(lambda: all(node.replica_status().io_errno == 2003 for node in self.sb.nodes[1:]), 10, "the replicas show 2003")
-        self.sb.fault("n1", "start")
+        self.cluster.outside |= {node.name for node in self.sb.nodes}
+        with self.fault("restart n1"):
+            self.wait(lambda: all(node.replica_status().io_errno == 2003 for node in self.sb.nodes[1:]), 10, "the replicas show 2003")
 
     def cut_off(self) -> None:
         self.follow()
-        self.sb.cut("ctl", "n1")
-        sleeping = [node.replica_status().io for node in self.sb.nodes[1:]]
-        self.assertEqual(sleeping, ["Connecting"] * 3, "the replicas have tried again already")
-        self.holds_for(12, lambda: not self.baton.recoveries(), "Baton failed over")
-        self.assertTrue(self.findings_of("n1"))
-        self.sb.mend("ctl", "n1")
-        self.assert_no_failover()
-        self.assert_explained()
+        with self.fault("cut baton/n1"):
+            self.assertEqual([node.replica_status().io for node in self.sb.nodes[1:]], ["Connecting"] * 3, "they have tried again already")
+            self.assert_no_recovery_for(12)
+            self.assertTrue(self.findings_of("n1"))
 
 
 class Isolated(Parted):
@@ -107,40 +125,19 @@ class Isolated(Parted):
     lasts = 15
 
     def test_an_isolated_master_is_replaced_and_what_it_wrote_alone_is_counted(self):
-        with self.sb.writer(rate=50) as writer:
-            isolated = self.sb.fault("n1", "isolate")
-            with servers.LocalClient(self.sb.master, 1) as local:
-                recovery, successor = self.replaced(isolated, writer)
-            self.assertGreater(len(local.acknowledged), 10)
-            self.sb.fault("n1", "heal")
-            line = self.assert_comes_back_read_only(recovery, successor)
-            self.assertRegex(line, r"it has \d+ transactions? that the new master lacks")
-
-    def replaced(self, began: float, writer):
-        """Like `failed_over`, but the isolated master still runs, writeable and without a source."""
-        ack = writer.await_ack(began, 20, other_than="n1")
-        recovery = self.baton.wait_recovered("n1")
-        survivors = self.sb.nodes[1:]
-        successor = self.wait(lambda: servers.one_master(survivors), 20, "one master among the others")
-        self.assertEqual(ack.node, successor.address)
-        return recovery, successor
+        local, writer = self.cluster.writer(rate=50, nodes=["n1"], home="n1").start(), self.cluster.writer(rate=50).start()
+        with self.fault("cut n1"):
+            isolated = now()
+            successor = self.sb.node(writer.await_ack(isolated, 20, other_than="n1").node)
+            recovery = self.baton.wait_recovered("n1")
+            self.wait(lambda: servers.one_master(self.sb.nodes[1:]) is successor, 20, "one master among the others")
+        self.assert_comes_back_read_only(recovery, successor)
+        alone = [ack for ack in local.acks() if ack.sent > isolated]
+        self.assertTrue(not alone if self.acknowledging else len(alone) > 10, f"n1 has acknowledged {len(alone)} rows alone")
 
 
 class IsolatedSemiSync(Isolated):
     semi_sync = True
-
-    def test_an_isolated_master_is_replaced_and_what_it_wrote_alone_is_counted(self):
-        stubborn = servers.LocalClient(self.sb.master, 1)
-        with self.sb.writer(rate=50) as writer:
-            isolated = self.sb.fault("n1", "isolate")
-            time.sleep(0.1)  # what is under way has arrived
-            before = len(stubborn.acknowledged)
-            with stubborn:
-                recovery, successor = self.replaced(isolated, writer)
-                self.assertEqual(writer.lost(successor.name), [])
-                self.sb.fault("n1", "heal")
-                self.assert_comes_back_read_only(recovery, successor)
-            self.assertEqual(stubborn.acknowledged[before:], [], "two servers acknowledged")
 
 
 class IsolatedMySql(IsolatedSemiSync):
@@ -148,33 +145,25 @@ class IsolatedMySql(IsolatedSemiSync):
 
 
 class Received(Parted):
-    """One replica has received more than the others, which were cut off the master before it died."""
+    """One replica has received more than the others, which were cut off from the master before it died."""
 
     def test_who_has_received_most_is_promoted(self):
-        with self.sb.writer(rate=100) as writer:
-            before = self.only_n3_receives(writer)
-            _, successor = self.failed_over(self.sb.fault("n1", "kill9"), writer, 20)
-            self.assertEqual(successor.name, "n3")
-            self.assertEqual(writer.lost("n3", before), [])
+        self.assert_n3_takes_over(lambda: None)
 
     def test_who_has_received_most_is_promoted_although_it_has_applied_least(self):
-        with self.sb.writer(rate=100) as writer, servers.root_session(self.sb.node("n3")) as session:
+        with servers.root_session(self.sb.node("n3")) as session:
             session("LOCK TABLES test_baton.acknowledged READ")
-            before = self.only_n3_receives(writer)
-            killed = self.sb.fault("n1", "kill9")
-            self.wait(lambda: self.baton.recoveries(), 15, "a recovery begins")
-            session("UNLOCK TABLES")
-            _, successor = self.failed_over(killed, writer, 20)
-            self.assertEqual(successor.name, "n3")
-            self.assertEqual(writer.lost("n3", before), [])
+            self.assert_n3_takes_over(lambda: self.wait(self.baton.recoveries, 15, "a recovery begins") and session("UNLOCK TABLES"))
 
-    def only_n3_receives(self, writer) -> list:
-        """Cuts the others off the master while writes go on; returns what was acknowledged some time before the end."""
-        for name in ("n2", "n4"):
-            self.sb.cut("n1", name)
+    def assert_n3_takes_over(self, after_death) -> None:
+        writer = self.cluster.writer(rate=100).start()
+        self.inflict("cut n1/n2+n4")
         count = len(writer.acks())
         self.wait(lambda: len(writer.acks()) > count + 50, 10, "writes go on")
-        return list(writer.acks())[:-10]
+        before, killed = writer.acks()[:-10], self.inflict("down n1")
+        after_death()
+        self.assertEqual(self.failed_over(killed, writer, 20)[1].name, "n3")
+        self.assertEqual(writer.lost("n3", before), [])
 
 
 class ReceivedMySql(Received):
@@ -182,13 +171,30 @@ class ReceivedMySql(Received):
 
 
 class DeadTogether(Parted):
-    """A replica dies with the master."""
-
     def test_the_rest_is_recovered_and_the_dead_replica_accounted_for(self):
-        with self.sb.writer(rate=50) as writer:
-            self.sb.fault("n4", "kill9")
-            recovery, _ = self.failed_over(self.sb.fault("n1", "kill9"), writer)
-            self.assertEqual(recovery["AnalysisEntry"]["Analysis"], "DeadMasterAndSomeReplicas")
-            dead = self.sb.node("n4")
-            self.assertEqual([f"{one['Hostname']}:{one['Port']}" for one in recovery["LostReplicas"]], [dead.address])
-            self.wait(lambda: self.baton.instance("n4")["DowntimeReason"] == "lost-in-recovery", 5, "n4 is in downtime")
+        writer = self.cluster.writer(rate=50).start()
+        recovery, _ = self.failed_over(self.inflict("down n4+n1"), writer)
+        self.assertEqual(recovery["AnalysisEntry"]["Analysis"], "DeadMasterAndSomeReplicas")
+        self.assertEqual([f"{one['Hostname']}:{one['Port']}" for one in recovery["LostReplicas"]], [self.sb.node("n4").address])
+        self.wait(lambda: self.baton.instance("n4")["DowntimeReason"] == "lost-in-recovery", 5, "n4 is in downtime")
+
+
+class Returning(Driven, Failover):
+    """The master is back before a replica was promoted; all related settings are the defaults."""
+
+    same_everywhere, netns, timeouts = True, False, "tuned"
+
+    def configured(self) -> dict:
+        return {"PreFailoverProcesses": [self.cluster.gated_hook]}
+
+    def test_a_master_that_returns_amid_a_failover_stays_and_its_next_death_is_recovered(self):
+        writer = self.cluster.writer(rate=50).start()
+        with moments.watching(self.cluster, "hook") as is_in_hook:
+            with self.fault("kill n1"):
+                self.wait(is_in_hook, 15, "the failover begins")
+            self.wait(lambda: self.baton.instance("n1")["IsLastCheckValid"], 15, "Baton sees that it is back")
+        recovery = self.baton.wait_recovered("n1")
+        self.assertFalse(recovery["IsSuccessful"])
+        self.assertTrue(any(" responds " in error for error in recovery["AllErrors"]), recovery["AllErrors"])
+        self.assertEqual(self.settled().name, "n1")
+        self.failed_over(self.inflict("down n1"), writer, 40)

@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Commits do not wait because of Baton, and a cluster repairs itself once its faults have ended. Needs network namespaces."""
+"""Commits do not wait because of Baton, and a cluster repairs itself once its faults have ended."""
 
 import concurrent.futures
 import contextlib
@@ -11,13 +11,14 @@ from harness import xprotocol
 from sandbox.node import Node
 from sandbox.writer import Writer, now
 from sandbox.writer_process import ACCOUNT
+from year import moments
+from year.driver import LIMIT
 
 from .. import servers
 from ..failover import policies
 from ..failover.untidy import received, restart_with
-from .durability import Partitioned, needs_root
+from .durability import Partitioned
 
-LAW_SECONDS = 60
 STRICT = policies.Managed.settings | {"Durability": "strict"}
 
 
@@ -26,22 +27,19 @@ class Repairing(Partitioned):
 
     def writers(self, count: int = 4) -> list[Writer]:
         """Clients that never give up a commit, as most applications."""
-        return [self.enterContext(self.sb.writer(rate=20, timeout=600)) for _ in range(count)]
+        return [self.cluster.writer(rate=20, timeout=600).start() for _ in range(count)]
 
     def assert_commits_complete(self, writers: list[Writer]) -> None:
         since = now()
         for writer in writers:
-            writer.await_ack(since, LAW_SECONDS)
+            writer.await_ack(since, LIMIT)
 
     def assert_whole(self, writers: list[Writer] | None = None) -> str:
         """Waits for one master, below which all running servers replicate and acknowledge. Returns its name."""
-        master = self.settled(LAW_SECONDS)
+        master = self.settled(LIMIT)
         self.await_set(master.name, *(node.name for node in self.sb.nodes if node is not master and node.state == "running"),
-                       seconds=LAW_SECONDS)
+                       seconds=LIMIT)
         self.assert_commits_complete(writers or [])
-        for writer in writers or []:
-            writer.stop()
-            self.assert_has_all(writer, master)
         return master.name
 
     def await_advice(self, words: str, cluster: str = "n1") -> None:
@@ -64,34 +62,25 @@ class Repairing(Partitioned):
             node.sql("SET GLOBAL div_precision_increment = 0")
 
 
-@needs_root
 class LostAcknowledgements(Repairing):
-    def lose_acknowledgements(self, meanwhile) -> None:
-        for name in ("n2", "n3"):
-            self.sb.network.drop(name, ["n1"])
-        meanwhile()
-        for name in ("n2", "n3"):
-            self.sb.network.carry(name, ["n1"])
-
     def test_the_master_goes_on_alone(self):
         writers = self.writers()
-        self.lose_acknowledgements(lambda: (self.await_phase("n1", "alone"), self.assert_commits_complete(writers)))
+        with self.fault("drop replicas/n1"):
+            self.await_phase("n1", "alone")
+            self.assert_commits_complete(writers)
         self.assertEqual(self.assert_whole(writers), "n1")
 
     def test_under_strict_commits_complete_when_the_replicas_have_reconnected(self):
         self.baton.restart(Durability="strict")
         self.wait(lambda: self.record("n1")["policy"] == "strict", 30, "the policy is strict")
         writers = self.writers()
-
-        def await_disconnection() -> None:
+        with self.fault("drop replicas/n1"):
             since = now()
             self.wait(lambda: all(node.replica_status().io != "Yes" for node in self.sb.nodes[1:]), 60, "the replicas time out")
             self.assertEqual([writer.first_ack_after(since) for writer in writers], [None] * len(writers))
-        self.lose_acknowledgements(await_disconnection)
         self.assertEqual(self.assert_whole(writers), "n1")
 
 
-@needs_root
 class LargeEvent(Repairing):
     nodes, options = 2, (*policies.RECOMMENDED, "--max-allowed-packet=64M")
 
@@ -104,44 +93,37 @@ class LargeEvent(Repairing):
         self.assertNotIn("commits alone", self.baton.log_text())
 
 
-@needs_root
 class SlowHook(Repairing):
     def configured(self) -> dict:
-        self.gate = pathlib.Path(self.sb.folder) / "gate"
-        return self.settings | {"PostMasterFailoverProcesses": [f"touch {self.gate}; while [ -e {self.gate} ]; do sleep 0.2; done"]}
+        return self.settings | {"PostMasterFailoverProcesses": [self.cluster.gated_hook]}
 
     def test_the_new_master_goes_on_alone_during_the_hook(self):
-        self.addCleanup(self.gate.unlink, missing_ok=True)
         writers = self.writers(2)
-        self.sb.fault("n1", "kill9")
-        self.wait(self.gate.exists, 40, "the hook runs")
-        replica = next(node for node in self.sb.nodes[1:] if not servers.writeable(node))
-        self.sb.fault(replica.name, "kill9")
-        self.assert_commits_complete(writers)
-        self.assertTrue(self.open_plans())
-        self.gate.unlink()
-        self.sb.fault(replica.name, "start")
+        with moments.watching(self.cluster, "hook") as is_in_hook:
+            self.inflict("down n1")
+            self.wait(is_in_hook, 40, "the hook runs")
+            self.inflict("kill replica1")
+            self.assert_commits_complete(writers)
+            self.assertTrue(self.open_plans())
+        self.lasting.close()
         self.assert_whole(writers)
 
 
-@needs_root
 class FailedRollbacks(Repairing):
     def test_a_failover_follows_one_that_could_not_be_rolled_back(self):
         self.write_held_row()
-        self.sb.fault("n1", "kill9")
+        self.inflict("down n1")
         self.wait(lambda: all(node.replica_status().io == "No" for node in self.sb.nodes[1:]), 40, "the failover stops the IO threads")
-        self.sb.cut("ctl", "all")
-        self.release_row()
-        self.wait(lambda: any('"repair"' in row[0] for row in self.store("SELECT store_value FROM kv_store")), 120, "a repair is stored")
-        self.baton.restart()
-        self.baton.api("disable-global-recoveries")
-        self.sb.mend("ctl", "all")
+        with self.fault("cut baton"):
+            self.release_row()
+            self.wait(lambda: self.store("""SELECT 1 FROM kv_store WHERE store_value LIKE '%"repair"%'"""), 120, "a repair is stored")
+            self.baton.restart()
+            self.baton.api("disable-global-recoveries")
         self.await_advice("Baton does not repair it by itself")
         self.baton.api("enable-global-recoveries")
         self.assertIn(1, servers.rows_of(self.sb.node(self.assert_whole())))
 
 
-@needs_root
 class TwoServers(Repairing):
     nodes = 2
 
@@ -149,13 +131,13 @@ class TwoServers(Repairing):
         replica = self.sb.node("n2")
         self.write_held_row(replica)
         self.wait(lambda: received(replica) == self.sb.master.binlog_position(), 20, "n2 has received the row")
-        self.sb.fault("n1", "kill9")
+        self.inflict("down n1")
         self.wait(lambda: replica.replica_status().sql == "Yes", 40, "the failover starts the SQL thread")
-        self.baton.kill9()
-        self.baton.start()
-        self.wait(before_release, LAW_SECONDS, "Baton takes up the failover")
+        with self.fault("kill baton"):
+            pass
+        self.wait(before_release, LIMIT, "Baton takes up the failover")
         self.release_row()
-        self.wait(lambda: servers.writeable(replica) and not self.open_plans(), LAW_SECONDS, "n2 is promoted")
+        self.wait(lambda: servers.writeable(replica) and not self.open_plans(), LIMIT, "n2 is promoted")
         self.assertIn(1, servers.rows_of(replica))
 
     def test_a_replica_is_promoted_after_baton_has_died_while_it_applied(self):
@@ -170,41 +152,32 @@ class TwoServers(Repairing):
         self.sb.node("n2").sql(f"STOP {self.kind.replica_word}; SET GLOBAL {self.kind.replica_word}_net_timeout = 3600; "
                                f"START {self.kind.replica_word}")
         self.assert_whole()
-        self.sb.fault("n1", "isolate")
-        self.wait(lambda: "IO thread test on" in self.baton.log_text(), 30, "the IO thread is tested")
-        self.wait(lambda: servers.writeable(self.sb.node("n2")), LAW_SECONDS, "n2 is promoted")
-        self.sb.fault("n1", "heal")
+        with self.fault("cut n1"):
+            self.wait(lambda: "IO thread test on" in self.baton.log_text(), 30, "the IO thread is tested")
+            self.wait(lambda: servers.writeable(self.sb.node("n2")), LIMIT, "n2 is promoted")
         self.assertEqual(self.assert_whole(), "n2")
 
     def test_a_replica_that_started_before_its_master_is_made_to_connect(self):
         self.sb.node("n2").sql(f"STOP {self.kind.replica_word}; " + (
             "CHANGE MASTER TO MASTER_CONNECT_RETRY" if self.kind.family == "mariadb" else
             "CHANGE REPLICATION SOURCE TO SOURCE_CONNECT_RETRY") + f" = 3600; START {self.kind.replica_word}")
-        self.baton.suspend()
-        for fault, name in (("kill9", "n1"), ("kill9", "n2"), ("start", "n2"), ("start", "n1")):
-            self.sb.fault(name, fault)
-        self.baton.resume()
-        self.assert_whole()
+        with self.fault("hang baton"), self.fault("kill n1"), self.fault("kill n2"):
+            pass
 
     def test_a_damaged_relay_log_is_reset(self):
         replica = self.sb.node("n2")
-        with self.sb.writer(rate=50) as writer:
-            self.sb.fault("n2", "kill9")
+        writers = self.writers(1)
+        with self.fault("kill n2"):
             for path in replica.data.glob("*relay*.0*"):
                 path.unlink()
             replica.argv.append("--relay-log-recovery=0")
-            self.sb.fault("n2", "start")
-            self.assertEqual(self.assert_whole([writer]), "n1")
-        self.sb.caught_up("n2", "n1")
-        self.assert_has_all(writer, replica)
+        self.assertEqual(self.assert_whole(writers), "n1")
 
     def test_explain_says_that_strict_commits_wait_after_a_failover(self):
         self.baton.restart(Durability="strict")
         self.wait(lambda: self.record("n1")["policy"] == "strict", 30, "the policy is strict")
-        self.sb.fault("n1", "kill9")
-        self.baton.wait_recovered("n1", LAW_SECONDS)
-        with concurrent.futures.ThreadPoolExecutor(1) as pool, contextlib.ExitStack() as ending:
-            ending.callback(self.sb.fault, "n1", "start")
+        with concurrent.futures.ThreadPoolExecutor(1) as pool, self.fault("kill n1"):
+            self.baton.wait_recovered("n1", LIMIT)
             commit = pool.submit(self.sb.node("n2").sql, "INSERT INTO test_baton.acknowledged VALUES (1, 0)", 120)
             self.await_advice("Commits on the master wait", "n2")
         commit.result()
@@ -216,7 +189,6 @@ class TwoServers(Repairing):
         self.ends_otherwise = "Baton has forgotten the cluster"
 
 
-@needs_root
 class LastRemoteReplica(Repairing):
     """n1 and n2 are in the east, and n3 is in the west."""
 
@@ -239,11 +211,8 @@ class LastRemoteReplica(Repairing):
         self.assertNotIn("commits alone", self.baton.log_text())
         self.command("relocate", "-i", self.sb.node("n3").address, "-d", self.sb.master.address)
         self.await_set("n1", "n3")
-        for writer in writers:
-            writer.stop()
 
 
-@needs_root
 class XProtocolClients(Repairing):
     flavors = ("mysql97", "mysql84", "mysql80")
 
@@ -254,13 +223,13 @@ class XProtocolClients(Repairing):
         self.sb.master.sql("SET GLOBAL read_only = 0")
 
     def test_none_is_told_that_its_commit_on_the_old_master_succeeded(self):
-        self.split(("n1",))
+        self.inflict("cut n1")
         with concurrent.futures.ThreadPoolExecutor(3) as pool, contextlib.ExitStack() as ending:
-            ending.callback(self.sb.fault, "n1", "kill9")
+            ending.callback(self.inflict, "down n1")
             told = [pool.submit(xprotocol.succeeds, self.x_socket, ACCOUNT["user"], ACCOUNT["password"],
                                 f"INSERT INTO test_baton.acknowledged VALUES ({row}, 0)") for row in range(3)]
             self.baton.wait_recovered("n1", 60)
-            self.split(("n1",), "mend")
+            self.lasting.close()
             self.wait(lambda: "X Protocol" in self.baton.log_text(), 30, "Baton tries to fence the old master")
             self.await_advice("kill -9", next(node.name for node in self.sb.nodes[1:] if servers.writeable(node)))
             self.holds_for(3, lambda: not any(one.done() for one in told), "a client has got a response")

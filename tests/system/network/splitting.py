@@ -1,23 +1,20 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Raft nodes, each at the site of a server, while the network between the sites fails. Needs network namespaces."""
+"""Raft nodes, each at the site of a server, while the network between the sites fails."""
 
 import json
-import os
 import pathlib
-import unittest
 
 from harness import ApiError, Baton
 from harness.raftgroup import stored
 
 from .. import servers
 from ..raft.electing import Grouped
+from .driven import Driven
 
 
-@unittest.skipIf(os.getuid() != 0, "network namespaces need root")
-class Splitting(Grouped):
+class Splitting(Driven, Grouped):
     flavor = "mariadb"
-    netns = True
     nodes = 4
     sites = ("ctl", "n1", "n2", "n3", "n4")
     timeouts = "tuned"
@@ -28,13 +25,13 @@ class Splitting(Grouped):
 
     def test_a_leader_that_is_cut_off_replaces_no_master_and_acknowledges_nothing(self):
         self.lead_at("n4")
-        self.sb.fault("n4", "isolate")
+        self.inflict("cut n4")
         with self.assertRaisesRegex(ApiError, "ask again|not stored|Nothing was changed"):
             self.baton.api(f"begin-downtime/{self.url('n2')}/ops/alone/1h", timeout=30)
         former = self.follow_leader(self.group.others(self.baton))
         self.baton.api(f"tag/{self.url('n2')}/told/later")
         self.group.wait(lambda: "No raft quorum" in former.log_text(), 30, "the node that is cut off says so")
-        self.sb.fault("n4", "heal")
+        self.lasting.close()
         self.baton = self.group.whole(60)
         self.group.assert_alike()
         self.assertEqual(stored(former, "SELECT tag_value FROM database_instance_tags"), [("later",)])
@@ -43,25 +40,17 @@ class Splitting(Grouped):
 
     def test_the_majority_replaces_a_master_that_is_cut_off_with_the_leader(self):
         self.lead_at("n1")
-        with self.sb.writer(rate=50) as writer:
-            cut = self.sb.fault("n1", "isolate")
+        with self.cluster.writer(rate=50) as writer, self.fault("cut n1") as cut:
             former = self.follow_leader(self.group.others(self.baton))
-            writer.await_ack(cut, 60, other_than="n1")
-            others = self.sb.nodes[1:]
-            self.assert_nothing_acknowledged_is_lost(writer, self.wait(lambda: servers.one_master(others), 30, "none takes over"))
-            self.sb.fault("n1", "heal")
-            self.wait(lambda: not servers.writeable(self.sb.node("n1")), 30, "the old master is made read-only")
+            writer.await_ack(cut.began, 60, other_than="n1")
         self.baton = self.group.whole(60)
         self.assertNotIn("Recovering ", former.log_text())
-        self.group.assert_alike()
 
 
-@unittest.skipIf(os.getuid() != 0, "network namespaces need root")
-class CutOffSite(Grouped):
-    """Three sites, each with a server and a node. Without semi-sync only FenceMasterOnIsolation keeps a master that is cut off from writing."""
+class CutOffSite(Driven, Grouped):
+    """Three sites, each with a server and a node. Without semi-sync, only FenceMasterOnIsolation stops a master that is cut off."""
 
     flavor = "mariadb"
-    netns = True
     semi_sync = False
     sites = ("n1", "n2", "n3")
     settings = {"FenceMasterOnIsolation": True, "SilentMasterWaitMilliseconds": 0}  # only the fence delays a failover
@@ -70,15 +59,15 @@ class CutOffSite(Grouped):
 
     def test_the_minority_closes_its_master_before_the_majority_promotes(self):
         alone = self.baton = self.group.lead_by(self.group.nodes[0])
-        with self.sb.writer(rate=50, nodes=["n1"], home="n1") as local, self.sb.writer(rate=50) as others:
-            cut = self.sb.fault("n1", "isolate")
+        with self.cluster.writer(rate=50, nodes=["n1"], home="n1") as local, self.cluster.writer(rate=50) as others:
+            cut = self.inflict("cut n1")
             self.follow_leader(self.group.others(alone))
             self.wait_finding("n1", lambda one: "FenceMasterOnIsolation" in one["evidence"]["gate"]["why"], "the majority waits", 40)
             promoted = others.await_ack(cut, 60, other_than="n1")
             self.group.wait(lambda: not servers.writeable(self.sb.node("n1")), 30, "the minority closes its master")
             self.assert_in_time(local.acks()[-1].at - cut, promoted.at - cut, "closing the old master")
         self.assertIn(f"{self.sb.master.address} is made read-only", alone.log_text())
-        self.sb.fault("n1", "heal")
+        self.lasting.close()
         self.baton = self.group.whole(60)
         self.group.wait(lambda: not closed_by(alone), 60, "the node forgets the master that was replaced")
         self.assertFalse(servers.writeable(self.sb.node("n1")))
@@ -86,39 +75,36 @@ class CutOffSite(Grouped):
     def test_a_master_that_was_not_replaced_takes_writes_again_when_the_nodes_meet(self):
         alone, master = self.group.nodes[0], self.sb.master
         master.sql("CREATE EVENT test_baton.daily ON SCHEDULE EVERY 1 DAY STARTS NOW() + INTERVAL 1 DAY DO SET @a = 1")
-        for node in self.group.others(alone):
-            node.kill9()
+        self.inflict("kill b2+b3")
         self.group.wait(lambda: "No raft quorum" in alone.log_text(), 30, "the node notices that it is alone")
-        self.sb.cut("n1", "n3")
-        self.group.wait(lambda: closed_by(alone), 40, "the master is closed")
-        self.assertFalse(servers.writeable(master))
-        alone.kill9()
-        self.sb.mend("n1", "n3")
-        self.baton = self.group.start()
+        with self.fault("cut n1/n3"):
+            self.group.wait(lambda: closed_by(alone), 40, "the master is closed")
+            self.assertFalse(servers.writeable(master))
+            self.inflict("kill b1")
+        self.lasting.close()
+        self.baton = self.group.whole()
         self.group.wait(lambda: servers.writeable(master) and not closed_by(alone), 60, "the master accepts writes again")
         self.wait(lambda: master.value("SELECT STATUS FROM information_schema.EVENTS") == "ENABLED", 30, "its event is on again")
         self.assertEqual(self.successes(), [])
 
     def test_a_short_cut_replaces_no_master_and_a_death_is_not_waited_for_while_all_nodes_answer(self):
         self.baton = self.group.lead_by(self.group.nodes[1])
-        cut = self.sb.fault("n1", "isolate")
-        self.wait_finding("n1", lambda one: "FenceMasterOnIsolation" in one["evidence"]["gate"]["why"], "the majority waits", 40)
-        self.assert_in_time(self.sb.fault("n1", "heal") - cut, 6, "the cut")
+        with self.fault("cut n1") as cut:
+            self.wait_finding("n1", lambda one: "FenceMasterOnIsolation" in one["evidence"]["gate"]["why"], "the majority waits", 40)
+        self.assert_in_time(cut.ended - cut.began, 6, "the cut")
 
         def is_prompt() -> bool:
             return [(one["ready"], "a raft node" in one["text"]) for one in self.baton.get("v2/readiness")] == [(True, False)]
         self.wait(lambda: not is_prompt(), 30, "readiness counts the wait")
         self.wait(lambda: is_prompt() and servers.writeable(self.sb.master) and not self.baton.finding("n1"), 60, "all is as before")
         self.assert_no_failover()
-        with self.sb.writer(rate=50) as writer:
-            killed = self.sb.fault("n1", "kill9")
+        with self.cluster.writer(rate=50) as writer:
+            killed = self.inflict("down n1")
             self.assert_in_time(writer.await_ack(killed, 60, other_than="n1").at - killed, 7, "the failover")
 
 
-@unittest.skipIf(os.getuid() != 0, "network namespaces need root")
-class CutOffFollower(Grouped):
+class CutOffFollower(Driven, Grouped):
     flavor = "mariadb"
-    netns = True
     semi_sync = False
     sites = ("ctl", "ctl", "n3")
     settings = {"FenceMasterOnIsolation": True}
@@ -126,11 +112,10 @@ class CutOffFollower(Grouped):
 
     def test_the_leader_reopens_a_master_that_a_follower_without_raft_peers_has_closed(self):
         self.baton = self.group.lead_by(self.group.nodes[0])
-        self.sb.cut("ctl", "n3")
-        self.sb.fault("n2", "kill9")
+        self.inflict("cut ctl/n3")
+        self.inflict("down n2")
         self.wait(lambda: f"{self.sb.master.address} accepts writes again" in self.baton.log_text(), 60, "the master stays read-only")
         self.holds_for(5, lambda: servers.writeable(self.sb.master), "it is made read-only again")
-        self.sb.mend("ctl", "n3")
 
 
 def closed_by(node: Baton) -> list[dict]:
