@@ -135,7 +135,7 @@ def _power_in_plan(dice: Dice) -> Events:
 def _power_after_repointing(dice: Dice) -> Events:
     """A replica that has forgotten its new source finds the old master, which only Baton still cannot reach."""
     return (Event("cut", "master", 35, other="batons"), Event("cut", "master", 14, other="replicas"),
-            Event("power", dice.choice(("target", "replicas")), 12, dice.choice(("point-to", "set-writeable")), dice.randint(1, 2)))
+            Event("power", dice.choice(("target", "replicas")), 12, dice.choice(("point-to", "set-writeable")), dice.choice((0, 0, 2))))
 
 
 def _late_request(dice: Dice) -> Events:

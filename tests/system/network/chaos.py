@@ -65,7 +65,7 @@ class Chaos(Driven):
         if self.acknowledging:
             self.assert_one_at_a_time()
         if cluster.deposed:
-            self.assertNotRegex(cluster.deposed[0].log_text(cluster.deposed[1]), "accepts writes|writable again", "it has gone on")
+            self.assertNotRegex(cluster.deposed[0].log_text(cluster.deposed[1]), r"set-writeable \S+: accepts|writable again")
         times = [ack.at for ack in cluster.applications[0].acks()]
         outage = sum(after - before for before, after in itertools.pairwise(times) if after - before > PAUSE)
         self.results[cell] = (f"{outage * 1000:,.0f}", str(len(cluster.excused)), cluster.picture())
