@@ -67,8 +67,8 @@ private Q_SLOTS:
         QCOMPARE(s.tick(), u"review repair");
         s.isDue = Error{ErrorCode::Storage, u"no backend"_s};
         QCOMPARE(s.tick(), u"review");
-        const QString waits = u"What an earlier plan could not do on a:3306 has to wait: "_s;
-        QCOMPARE(log.all(), (QStringList{waits + u"no privilege"_s, waits + u"no backend"_s}));
+        const QString start = u"What an earlier plan could not do on a:3306 has "_s;
+        QCOMPARE(log.all(), (QStringList{start + u"failed again: no privilege"_s, start + u"to wait: no backend"_s}));
     }
 };
 

@@ -493,6 +493,7 @@ private Q_SLOTS:
     void aServerWithoutFreeConnectionsIsAProblem()
     {
         Site site;
+        VirtualTime::pass(20s); // beginning the policy needs connections
         site.servers.with(u"a"_s, [](MemoryServer &server) {
             server.variables[u"max_connections"_s] = u"20"_s;
             for (int id = 100; id < 120; ++id)
