@@ -3,6 +3,7 @@
 #include "tests/contract/serverpair.h"
 
 #include "model/gtid/mariadbgtid.h"
+#include "tests/support/memoryclient.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -130,6 +131,12 @@ MemoryPair::MemoryPair(Flavor flavor) : m_fleet(flavor)
         });
     }
     m_fleet.write(kA, 5); // a real one has accounts
+}
+
+std::unique_ptr<Session> MemoryPair::connect(const QString &name, int patience)
+{
+    const std::chrono::seconds timeout(patience);
+    return std::make_unique<MemoryClient>(m_fleet, keyOf(name), MemoryOrigin(), timeout, timeout);
 }
 
 void MemoryPair::beginWrite(const QString &name)

@@ -69,7 +69,7 @@ public:
     void kill(const QString &name) override { m_fleet.kill(name); }
     void start(const QString &name) override { m_fleet.start(name); }
     void purge(const QString &name) override;
-    std::unique_ptr<Session> connect(const QString &name, int) override { return m_fleet.connect(keyOf(name)); }
+    std::unique_ptr<Session> connect(const QString &name, int patience) override;
 
 private:
     MemoryFleet m_fleet;

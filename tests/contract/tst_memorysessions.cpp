@@ -126,6 +126,16 @@ private Q_SLOTS:
         QCOMPARE(link.number(u"Exec_%1_Log_Pos"_s.arg(side)), 0);
     }
 
+    void aSettingIsRestoredFromAUserVariable()
+    {
+        const QString name = m_isMariaDb ? u"sync_master_info"_s : u"rpl_semi_sync_source_timeout"_s;
+        const QString query = u"SELECT @@GLOBAL.%1 AS %1"_s.arg(name), before = ask(query);
+        const QString restore = u"SET GLOBAL %1 = @kept"_s.arg(name);
+        QVERIFY(ask(restore).startsWith(u"error 123"));
+        QCOMPARE(ask(u"SET @kept = @@GLOBAL.%1, GLOBAL %1 = 1; "_s.arg(name) + query), u"1"_s);
+        QCOMPARE(ask(restore + u"; "_s + query), before);
+    }
+
 private:
     static constexpr int kPatience = 60;
 

@@ -64,7 +64,9 @@ private:
     Status setGlobal(const QString &name, const QString &expression)
     {
         BATON_TRY(value, evaluate(expression));
-        const Answer answer = answerTo(m_server, m_others, u"SET %1 = %2"_s.arg(name, value.value_or(QString())));
+        if (!value)
+            return errorOf(kWrongValue, u"%1 can't be set to the value of 'NULL'"_s.arg(name));
+        const Answer answer = answerTo(m_server, m_others, u"SET %1 = %2"_s.arg(name, *value));
         return answer.error ? Status(*answer.error) : Status(Done{});
     }
 

@@ -287,6 +287,8 @@ Answer MemoryFleet::finish(const MemoryServer &server, const MemoryConnection &c
 Answer MemoryFleet::execute(MemoryServer &server, MemoryConnection &connection, const MemoryStatement &statement)
 {
     const QString &text = statement.text;
+    if (statement.isOfSession && text.contains(u" GLOBAL "))
+        m_answers.clear();
     if (statement.isOfSession)
         return answerInSession(server, neighboursOf(server), connection, text, m_sessionsDue);
     if (statement.isRepeatable && !server.waitsForLock()) { // the state of a waiting SQL thread changes by itself
