@@ -66,6 +66,7 @@ private:
     };
     static const QList<Moment> &moments();
     void drawWeights();
+    /// Empty if none is possible.
     QString drawAct(const Seen &seen, const std::function<bool(const Act &)> &fits);
     QString drawDisturbances(const Seen &seen);
     static const Act *actOf(const QString &name);

@@ -159,8 +159,8 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"partition", 12, &Life::partition, &Life::possiblePartitions, Alone},
         {"restart", 4, &Life::restart, follower},
         {"drain", 3, &Life::drain, undrained},
-        {"reboot", 3, &Life::reboot, running, Lasting},
-        {"crash", 2, &Life::crash, baton, Lasting},
+        {"reboot", 3, &Life::reboot, running, Lasting, "restarts"},
+        {"crash", 2, &Life::crash, baton, Lasting, "restarts"},
         {"suspend", 1, &Life::suspend, baton, Lasting, "late"},
         {"cut", 4, &Life::cutLink, links, Lasting, "late"},
         {"long", 2, &Life::longStatement, follower, Lasting, "late"},
@@ -204,7 +204,7 @@ void MemoryLife::drawWeights()
         const bool isOn = act.group == nullptr || m_setup.with.contains(QLatin1StringView(act.group));
         m_weights << (isOn ? act.often * std::max(factor, int(kAlways.contains(QLatin1StringView(act.name)))) : 0);
     }
-    m_disturbances = 3 << random.bounded(4);
+    m_disturbances = m_setup.with.isEmpty() ? 0 : 3 << random.bounded(4);
 }
 
 const MemoryLife::Act *MemoryLife::actOf(const QString &name)
@@ -237,7 +237,7 @@ QString MemoryLife::drawAct(const Seen &seen, const std::function<bool(const Act
         }
     }
     if (sum == 0)
-        return u"crash baton 1"_s;
+        return {};
     int at = m_random.bounded(sum);
     auto &[act, servers] =
         *std::ranges::find_if(possible, [&](const auto &one) { return (at -= weightOf(one.first)) < 0; });
@@ -265,6 +265,8 @@ QString MemoryLife::drawDisturbances(const Seen &seen)
     const QString moment = u" & %1 %2 %3 "_s.arg(side, kind).arg(number);
     for (int count = 1 + m_random.bounded(2); count > 0; --count) {
         QStringList words = drawAct(seen, [](const Act &act) { return act.kind == Act::Kind::Lasting; }).split(u' ');
+        if (words.size() < 2)
+            break;
         const bool isAtMoment = m_random.bounded(4) > 0;
         if (isAtMoment && m_world.hosts.contains(words.at(1)) && m_random.bounded(3) > 0)
             words[1] = u"target"_s;
@@ -276,8 +278,14 @@ QString MemoryLife::drawDisturbances(const Seen &seen)
 QString MemoryLife::draw()
 {
     const Seen seen = look();
-    const auto drawSecond = [&] { return drawAct(seen, [](const Act &one) { return one.kind != Act::Kind::Alone; }); };
-    const QString act = drawAct(seen, [](const Act &) { return true; });
+    const auto drawOr = [&](const QString &otherwise, const std::function<bool(const Act &)> &fits) {
+        const QString drawn = drawAct(seen, fits);
+        return drawn.isEmpty() ? otherwise : drawn;
+    };
+    const auto drawSecond = [&] {
+        return drawOr(u"stop-job pause"_s, [](const Act &one) { return one.kind != Act::Kind::Alone; });
+    };
+    const QString act = drawOr(u"later"_s, [](const Act &) { return true; });
     const int more = m_random.bounded(8 + m_disturbances);
     const bool isAlone = actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Alone;
     if (more >= 8 && actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Lasting)

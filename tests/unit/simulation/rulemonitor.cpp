@@ -33,7 +33,9 @@ void RuleMonitor::seeServer(const MemoryServer &server)
         m_responding.remove(host);
     // Baton cannot stop a request that runs before it reaches the server again. It has to fence that one like an old master.
     const bool isUnseen = server.ranUnseenAt == m_world.clock.now();
-    if (hasRestarted || !isWritable || server.hangs || (server.isFar && !isFarSideFenced))
+    // Without a policy, a failover goes on if Baton cannot reach the candidate that it has made writable.
+    const bool isOutOfReach = (server.isFar && !isFarSideFenced) || (server.isCutFromBaton && !isProtected);
+    if (hasRestarted || !isWritable || server.hangs || isOutOfReach)
         m_masters.remove(host);
     if (isWritable && !hasRestarted && !isUnseen && !m_writable.contains(host)) {
         ++m_counts.promotions[host];
