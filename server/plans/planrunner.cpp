@@ -109,6 +109,10 @@ Execution PlanRunner::concluded(bool successful)
         if (!m_result.undone)
             m_result.unstored << *decision;
     }
+    while (const std::optional<StepRecord> step = m_unstoredSteps.tryTake()) {
+        if (m_result.successful)
+            m_result.unstoredSteps << *step;
+    }
     return m_result;
 }
 
@@ -460,9 +464,11 @@ void PlanRunner::end(StepRecord &record, const StepOutcome &outcome)
     record.outcome = outcome.text;
     if (m_handedOver)
         return;
-    if (const Status recorded = m_records.plans.endStep(record); !recorded.ok() && !isTakenOver(recorded))
+    if (const Status recorded = m_records.plans.endStep(record); !recorded.ok() && !isTakenOver(recorded)) {
         logError(
             QStringLiteral("Cannot record the end of step %1: %2").arg(record.step.id).arg(recorded.error().message));
+        m_unstoredSteps.post(record);
+    }
     m_records.events.publish(
         event::RecoveryStep{record, outcome.status.ok() ? replacedBy(record.step) : InstanceKey{}});
 }

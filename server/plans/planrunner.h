@@ -78,10 +78,14 @@ struct Execution {
     std::optional<Duration> outage{}; ///< how long no client could write, where a master handed over
     /// Downtimes and names that the backend could not take. They have to be stored before the end of the plan is.
     QList<Decision> unstored{};
-    QStringList remarks{}; ///< no errors, but the operator has to know: killed sessions
-    QString offEvents{};   ///< a remark on the scheduled events that are off on the new master
-    ReasonCode reason{};   ///< of the step that ended the plan
+    QList<StepRecord> unstoredSteps{}; ///< likewise; see storeMissedSteps()
+    QStringList remarks{};             ///< no errors, but the operator has to know: killed sessions
+    QString offEvents{};               ///< a remark on the scheduled events that are off on the new master
+    ReasonCode reason{};               ///< of the step that ended the plan
 };
+
+/// Stores the steps that the backend has missed, which later decisions read: that an old master was attached, for example.
+Status storeMissedSteps(PlanTable &plans, const Execution &execution);
 
 /// The stage of the plan's newest revision that a recorded step belongs to; -1 for a step of an earlier revision.
 int stageOf(const Plan &plan, const StepRecord &record);
@@ -195,6 +199,7 @@ private:
     bool m_isAnnounced = false;      ///< the delegate takes that point for passed
     QSet<int> m_alreadyDone;         ///< ids of the newest revision that need not be repeated
     Mailbox<Decision> m_unstored;    ///< see Execution::unstored
+    Mailbox<StepRecord> m_unstoredSteps;
     Lessons m_lessons;
     QSet<InstanceKey> m_triedTwice;  ///< servers that did not respond during a step, and got a second attempt
     QList<InstanceKey> m_unprepared; ///< servers that get no new master, because a step before that failed

@@ -35,6 +35,15 @@ StepOutcome outcomeOfRenaming(const Outcome &renamed, const QString &name)
 
 } // namespace
 
+Status storeMissedSteps(PlanTable &plans, const Execution &execution)
+{
+    for (const StepRecord &step : execution.unstoredSteps) {
+        BATON_CHECK(plans.beginStep(step));
+        BATON_CHECK(plans.endStep(step));
+    }
+    return Done{};
+}
+
 /// The plan does not wait for a backend that is down, because its later steps may be hooks that lead clients to the new master.
 Outcome PlanRunner::submit(const Step &step, const Decision &decision)
 {

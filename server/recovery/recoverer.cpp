@@ -540,11 +540,15 @@ void Recoverer::storeEnd(const Recovery &recovery, const Execution &execution) c
     const QList<Decision> end = marksBeforeEnd(execution, settings()->policy, m_parts.nodeHost, m_parts.clock.wall())
         << decision::resolveRecovery(m_parts.nodeHost, recovery, endingOf(execution));
     constexpr int kTries = 20;
-    Outcome outcome = submitInOrder(m_parts.decisions, end);
+    const auto store = [&] {
+        (void)storeMissedSteps(m_parts.plans, execution); // while the backend is down, the rest fails too
+        return submitInOrder(m_parts.decisions, end);
+    };
+    Outcome outcome = store();
     for (int attempt = 1; !outcome.applied() && attempt < kTries && !m_stopping; ++attempt) {
         logError(QStringLiteral("Cannot record the end of recovery %1: %2").arg(recovery.uid, outcome.message));
         std::this_thread::sleep_for(1s);
-        outcome = submitInOrder(m_parts.decisions, end);
+        outcome = store();
     }
     const Planner *planner = plannerOf(execution.plan.kind);
     AuditEntry entry{0,
