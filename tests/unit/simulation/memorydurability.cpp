@@ -16,7 +16,9 @@ void MemoryLife::beginPolicy(DurabilityPolicy policy)
     m_policy.recoverNonWriteableMaster = false;
     m_settings.postMasterFailoverProcesses = {u"announce"_s};
     m_rules.isProtected = [this](const InstanceKey &key) {
-        const auto record = m_service ? m_service->plans.recordOf(key).valueOr({}).record.durability : std::nullopt;
+        // It is asked with the fleet locked, so it must not wait for the backend.
+        const bool canRead = m_service && !m_isBackendHanging;
+        const auto record = canRead ? m_service->plans.recordOf(key).valueOr({}).record.durability : std::nullopt;
         return record && record->phase == DurabilityPhase::Protected;
     };
     for (const QString &host : m_world.hosts) {

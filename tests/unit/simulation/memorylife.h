@@ -242,6 +242,7 @@ private:
     std::list<std::thread> m_faultThreads;
     SteadyTime m_batonReturns;    ///< if it is dead
     bool m_isPlannedWork = false; ///< the step is planned work in a whole cluster, and the death of one server
+    bool m_isBackendHanging = false;
     int m_installations = 0;
     Mailbox<Done> m_end;
     std::thread m_applications;

@@ -7,6 +7,7 @@
 #include "tests/unit/simulation/memorylife.h"
 
 #include <QBuffer>
+#include <QScopedValueRollback>
 
 namespace baton::test {
 
@@ -365,8 +366,10 @@ QString MemoryLife::outage(const QString &how, const QString & /*other*/)
     };
     if (m_peer)
         m_peer->loseBackend(kOutage);
-    if (how == u"hanging")
+    if (how == u"hanging") {
+        const QScopedValueRollback hangs(m_isBackendHanging, true);
         return errorIn(m_service->database.snapshot(suffer));
+    }
     m_service->loseBackend(kOutage);
     return errorIn(suffer());
 }
