@@ -43,14 +43,14 @@ Result<bool> reviewRepair(Services &services, const InstanceKey &server, Session
         BATON_TRY(plan, services.changes.preview(automaticOrder(Orderer::Baton, kRepairCommand.toString(), server)));
         return !plan.stages.isEmpty();
     };
-    if (const Result<bool> due = isDue(); !due.ok() || *due)
+    if (Result<bool> due = isDue(); !due.ok() || *due)
         return due;
     // A statement that the plan gave up, such as a STOP REPLICA that waits for the SQL thread, can still make the repair necessary.
     if (const Result<bool> locked = takeChangeLock(link, isFree); !locked.ok()) {
         const bool isHeld = locked.error().code == ErrorCode::Conflict || locked.error().code == ErrorCode::Forbidden;
         return isHeld ? Result<bool>(false) : locked;
     }
-    if (const Result<bool> due = isDue(); !due.ok() || *due)
+    if (Result<bool> due = isDue(); !due.ok() || *due)
         return due;
     if (isFree())
         BATON_CHECK(changeRecords(services.decisionLog, nodeHost, services.clock.wall(), {withRepair(stored, {})}));

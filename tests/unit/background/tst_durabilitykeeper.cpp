@@ -285,7 +285,7 @@ private Q_SLOTS:
         KeptCluster c(Lossless);
         const auto untilAlone = [&c](int times) {
             for (const Mono end = c.clock.now() + 10s; c.log.with(u"commits alone"_s) < times && c.clock.now() < end;) {
-                if (c.servers.state(u"a"_s).waiting.size() == 0)
+                if (c.servers.state(u"a"_s).waiting.isEmpty())
                     stallCommits(c);
                 c.run(250ms);
             }

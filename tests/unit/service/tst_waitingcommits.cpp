@@ -73,7 +73,7 @@ private Q_SLOTS:
         QVERIFY(site.servers.state(u"a"_s).waiting.size() >= 3); // Baton's request waits too
         site.set(u"b"_s, &MemoryServer::losesAcknowledgements, false);
         VirtualTime::pass(10s);
-        QVERIFY(site.servers.state(u"a"_s).waiting.size() == 0 && site.waits(u"a"_s));
+        QVERIFY(site.servers.state(u"a"_s).waiting.isEmpty() && site.waits(u"a"_s));
     }
 
     void goingOnAloneWaitsForNoHookOfAFailover()

@@ -13,6 +13,7 @@ static QStringList onlyIf(bool isPossible, const QStringList &arguments)
     return isPossible ? arguments : QStringList();
 }
 
+// NOLINTNEXTLINE(readability-function-size): one table
 const QList<MemoryLife::Act> &MemoryLife::acts()
 {
     using Life = MemoryLife;
@@ -285,7 +286,7 @@ QString MemoryLife::draw()
     const auto drawSecond = [&] {
         return drawOr(u"stop-job pause"_s, [](const Act &one) { return one.kind != Act::Kind::Alone; });
     };
-    const QString act = drawOr(u"later"_s, [](const Act &) { return true; });
+    QString act = drawOr(u"later"_s, [](const Act &) { return true; });
     const int more = m_random.bounded(8 + m_disturbances);
     const bool isAlone = actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Alone;
     if (more >= 8 && actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Lasting)

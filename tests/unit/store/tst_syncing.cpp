@@ -33,7 +33,7 @@ class TstSyncing : public QObject
         /// The tables that were written since the last call; `!` marks a sync.
         QString written()
         {
-            const QString text = value(u"select group_concat(what, ' ') from seen"_s);
+            QString text = value(u"select group_concat(what, ' ') from seen"_s);
             (void)db().write(u"delete from seen"_s);
             return text;
         }
