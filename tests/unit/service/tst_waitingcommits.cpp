@@ -33,6 +33,11 @@ class TstWaitingCommits : public QObject
         Q_DISABLE_COPY_MOVE(Site)
 
         bool waits(const QString &host) { return servers.state(host).awaitsReplicas(); }
+        /// Without Baton's request for an acknowledgement, which waits too.
+        qsizetype waitingClients(const QString &host)
+        {
+            return std::ranges::count(servers.state(host).waiting, true, &MemoryServer::Commit::isOfApplication);
+        }
 
         QString slowHook, hook;
     };
@@ -59,7 +64,7 @@ private Q_SLOTS:
             site.set(host, &MemoryServer::losesAcknowledgements, true);
         QCOMPARE(site.servers.write(u"a"_s, 3), 0);
         VirtualTime::pass(std::chrono::seconds(seconds - 1));
-        QVERIFY(site.servers.state(u"a"_s).waiting.size() >= 3); // Baton's request waits too
+        QCOMPARE(site.waitingClients(u"a"_s), 3);
         VirtualTime::pass(std::chrono::seconds(seconds / 2 + 4));
         QCOMPARE(site.servers.state(u"a"_s).waiting.size(), 0);
     }
@@ -70,7 +75,7 @@ private Q_SLOTS:
         site.set(u"b"_s, &MemoryServer::losesAcknowledgements, true);
         QCOMPARE(site.servers.write(u"a"_s, 3), 0);
         VirtualTime::pass(30s);
-        QVERIFY(site.servers.state(u"a"_s).waiting.size() >= 3); // Baton's request waits too
+        QCOMPARE(site.waitingClients(u"a"_s), 3);
         site.set(u"b"_s, &MemoryServer::losesAcknowledgements, false);
         VirtualTime::pass(10s);
         QVERIFY(site.servers.state(u"a"_s).waiting.isEmpty() && site.waits(u"a"_s));

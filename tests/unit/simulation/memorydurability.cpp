@@ -85,7 +85,7 @@ void MemoryLife::expectCommitsToResume(const QString &master, const QString &sit
         VirtualTime::pass(1s);
         if (const QString now = look().master; !now.isEmpty() && now != master) // by a scheduled switchover
             return;
-        completes = completes || m_world.servers.state(master).waiting.isEmpty();
+        completes = m_world.servers.state(master).waiting.isEmpty() && m_world.servers.write(master) == 1;
     }
     if (m_policy.durability.byFilter.value(u"*"_s) == DurabilityPolicy::Lossless && !completes)
         m_rules.violations << u"commits on %1 still wait 10 s after %2"_s.arg(master, situation);
