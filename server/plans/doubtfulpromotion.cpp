@@ -29,6 +29,20 @@ bool PlanRunner::acceptsWritesAllTheSame(const QList<Ended> &ended)
     return true;
 }
 
+/// A promotion that may have happened is not rolled back in a switchover, or under a policy: the old master takes no writes, and the other
+/// replicas have left it. If the new master is down, a failover of its own replaces it; if it is read-only, Baton makes it writable.
+bool PlanRunner::isMasterAllTheSame(int index, const QList<Ended> &ended)
+{
+    const Plan &plan = m_result.plan;
+    if ((plan.masterChange.isEmpty() && !plan.isSwitch()) || !isPromotion(ended)
+        || (index == m_passedAt && didNothing(ended.first())))
+        return false;
+    m_result.errors.append(
+        QStringLiteral("%1 may have accepted writes, so it stays the new master").arg(plan.successor.toString()));
+    note(m_result.errors.last());
+    return true;
+}
+
 /// Promotes another server, with a new plan. The one that did not answer may still become
 /// writeable later, so the delegate keeps it read-only.
 bool PlanRunner::promotesAnother(const QList<Ended> &ended)

@@ -10,19 +10,6 @@ namespace baton {
 
 using namespace Qt::StringLiterals;
 
-/// Its replicas can acknowledge from before the promotion on, so a promotion that may have happened is never rolled back. If the new
-/// master is down, a failover of its own replaces it; if it is read-only, it is made writable as after a restart.
-bool PlanRunner::isMasterAllTheSame(int index, const QList<Ended> &ended)
-{
-    if (m_result.plan.masterChange.isEmpty() || !isPromotion(ended)
-        || (index == m_passedAt && didNothing(ended.first())))
-        return false;
-    m_result.errors.append(
-        u"%1 may have accepted writes, so it stays the new master"_s.arg(m_result.plan.successor.toString()));
-    note(m_result.errors.last());
-    return true;
-}
-
 /// Comes first in a rollback. Otherwise both servers could have the record of a master.
 bool PlanRunner::withdrawMasterChange(const QList<StepRecord> &done)
 {

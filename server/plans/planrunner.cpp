@@ -78,7 +78,8 @@ static std::optional<Duration> outageOf(const Plan &plan, const QList<StepRecord
             && (kind == StepKind::HoldTraffic || kind == StepKind::SetReadOnly || kind == StepKind::EndWriting))
             stopped = record.started;
         const bool endsWait = kind == StepKind::ReleaseTraffic || (kind == StepKind::Attach && waitsForOldMaster(plan));
-        if (stopped && (kind == StepKind::SetWriteable || (endsWait && outage)))
+        const bool allowsWrites = kind == StepKind::SetWriteable && record.state == StepState::Done;
+        if (stopped && (allowsWrites || (endsWait && outage)))
             outage = record.ended - *stopped;
     }
     return outage;
@@ -244,7 +245,7 @@ PlanRunner::Next PlanRunner::goOnWithout(int index, const QList<Ended> &ended)
     return !m_result.pastNoReturn || promotes || isCopy ? Next::Stop : Next::Stage;
 }
 
-/// Takes back what was done, as long as the point of no return was not passed in effect; says what stands after it.
+/// Takes back what was done, as long as the point of no return was not passed in effect.
 void PlanRunner::endEarly(int index, const QList<Ended> &ended)
 {
     // Only the stage that passed that point shows this: before a later one, steps here or in a former process may have had an effect.
@@ -252,18 +253,7 @@ void PlanRunner::endEarly(int index, const QList<Ended> &ended)
     if (isFirstPastIt && std::all_of(ended.cbegin(), ended.cend(), didNothing))
         m_result.pastNoReturn = false;
     if (!m_result.pastNoReturn)
-        return takeBack(m_done);
-    if (!isPromotion(ended) || !m_result.plan.isSwitch())
-        return;
-    // If the candidate turns out to be still a replica, its SQL thread would wait for acknowledgements.
-    for (const StepRecord &record : m_former + m_done) {
-        if (record.step.kind == StepKind::EnableSemiSync && m_result.plan.managedMasters.isEmpty())
-            m_unrestored.append(record);
-    }
-    m_result.errors.append(
-        QStringLiteral("%1 stays read-only, because %2 may accept writes by now and is unreachable. If it does "
-                       "not, make %1 writable again: set-writeable -i %1")
-            .arg(m_result.plan.oldMaster.toString(), m_result.plan.successor.toString()));
+        takeBack(m_done);
 }
 
 /// Whether every server that was to get another master was left where it was.

@@ -175,13 +175,14 @@ PendingRepair replicating(const InstanceKey &source, Threads threads)
             .startsSqlThread = threads == Threads::Both || threads == Threads::Applier};
 }
 
-/// The steps after a promotion that give a server its new source, or take the new master's away.
+/// The promotion, and the steps after it that give a server its new source, or take the new master's away.
 void addUnfinishedSteps(Repairs &repairs, const PlanEnd &end)
 {
     const Plan &plan = end.plan;
     const auto add = [&](const InstanceKey &server, const InstanceKey &source, Threads threads) {
         PendingRepair repair = replicating(source, threads);
         repair.interimSources = sourcesDuring(end, server);
+        repair.isWritable = repairs.value(server).isWritable;
         repairs.insert(server, repair);
     };
     const auto isLost = [&plan](const InstanceKey &server) {
@@ -199,7 +200,10 @@ void addUnfinishedSteps(Repairs &repairs, const PlanEnd &end)
             }
             if (isDoneIn(end, step) || end.left.contains(step.target))
                 continue;
-            if (step.kind == StepKind::ResetReplication && step.target == plan.successor)
+            // Under a policy, DurabilityKeeper makes it writable.
+            if (step.kind == StepKind::SetWriteable && step.target == plan.successor && plan.masterChange.isEmpty())
+                repairs[step.target].isWritable = true;
+            else if (step.kind == StepKind::ResetReplication && step.target == plan.successor)
                 add(step.target, {}, Threads::None);
             else if (givesSource(step.kind) && step.other == plan.successor)
                 add(step.target, plan.successor, threadsToStart(step, end.steps));

@@ -106,7 +106,7 @@ private Q_SLOTS:
     }
 
     /// Its old master stays closed, because there might be two otherwise. An operator decides.
-    void aSwitchWhoseSuccessorDoesNotAnswerEndsThere()
+    void aSwitchWhoseSuccessorDoesNotAnswerIsNotRolledBack()
     {
         PlanTown town;
         Plan plan = promotionOf(town, "b", "c");
@@ -114,8 +114,8 @@ private Q_SLOTS:
         plan.stages.prepend(town.one(StepKind::SetReadOnly, "a", "b"));
         town.servers.loseAnswer(kOpening, false);
         const Execution end = town.hand.execute(plan);
-        QVERIFY(!end.successful && end.pastNoReturn && !end.undone);
-        QVERIFY2(end.errors.join(u' ').contains(u"set-writeable -i a:3306"), qPrintable(end.errors.join(u'\n')));
+        QVERIFY(end.successful && !end.outage);
+        QVERIFY2(end.errors.join(u' ').contains(u"it stays the new master"), qPrintable(end.errors.join(u'\n')));
         QCOMPARE(town.servers.picture(), u"a b<a c<a d<a"_s);
     }
 
