@@ -38,8 +38,11 @@ StepOutcome outcomeOfRenaming(const Outcome &renamed, const QString &name)
 Status storeMissedSteps(PlanTable &plans, const Execution &execution)
 {
     for (const StepRecord &step : execution.unstoredSteps) {
-        BATON_CHECK(plans.beginStep(step));
-        BATON_CHECK(plans.endStep(step));
+        const Status begun = plans.beginStep(step);
+        const Status stored = begun.ok() ? plans.endStep(step) : begun;
+        // Any other error means that the plan is closed, or belongs to another process.
+        if (!stored.ok() && stored.error().code == ErrorCode::Storage)
+            return stored;
     }
     return Done{};
 }

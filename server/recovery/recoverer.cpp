@@ -541,8 +541,9 @@ void Recoverer::storeEnd(const Recovery &recovery, const Execution &execution) c
         << decision::resolveRecovery(m_parts.nodeHost, recovery, endingOf(execution));
     constexpr int kTries = 20;
     const auto store = [&] {
-        (void)storeMissedSteps(m_parts.plans, execution); // while the backend is down, the rest fails too
-        return submitInOrder(m_parts.decisions, end);
+        const Status steps = storeMissedSteps(m_parts.plans, execution);
+        return steps.ok() ? submitInOrder(m_parts.decisions, end)
+                          : Outcome{Outcome::State::Unknown, steps.error().message, {}};
     };
     Outcome outcome = store();
     for (int attempt = 1; !outcome.applied() && attempt < kTries && !m_stopping; ++attempt) {

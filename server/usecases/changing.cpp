@@ -545,7 +545,7 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
 void TopologyChanges::close(const QString &uid, const TakeoverEnd &end)
 {
     const auto record = [&]() -> Status {
-        (void)storeMissedSteps(m_parts.plans, end.execution); // while the backend is down, the rest fails too
+        BATON_CHECK(storeMissedSteps(m_parts.plans, end.execution));
         if (end.record.isEmpty())
             return m_parts.plans.closePlan(uid, stateAfter(end.execution), m_parts.clock.wall());
         const Outcome outcome = submitInOrder(m_parts.decisions, end.record);
