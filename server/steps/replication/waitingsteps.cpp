@@ -182,6 +182,23 @@ Status checkLogsIn(ServerJob &job, const Clock &clock)
                           QString::number(link.lastIoErrno))};
 }
 
+/// Whether the SQL thread commits nothing for a moment although it has work. A STOP would wait for the end of that transaction.
+static bool isInLongTransaction(ServerJob &job, const Clock &clock)
+{
+    const Deadline patience{clock.now() + 200ms};
+    const QString before = job.instance.gtidExecuted;
+    const Replication &link = job.instance.replication;
+    while (link.sqlThread == ThreadState::Running && link.sqlDelay == 0 && !hasAppliedAll(job.instance)
+           && job.instance.gtidExecuted == before) {
+        if (patience.passed(clock.now()))
+            return true;
+        std::this_thread::sleep_for(5ms);
+        if (!job.look().ok())
+            break;
+    }
+    return false;
+}
+
 Status awaitRepointable(ServerJob &job, NewMaster &to, SqlThreadWatch &watch)
 {
     const Instance &replica = job.instance;
@@ -191,7 +208,8 @@ Status awaitRepointable(ServerJob &job, NewMaster &to, SqlThreadWatch &watch)
         && replica.usesGtid() && to.place.isEmpty() && to.delay.isEmpty();
     if (!watch.isInFailover() || !canKeepApplying)
         return watch.awaitStoppable(job);
-    to.keepsApplying = !watch.awaitStoppable(job, kLockPatience, Duration::zero()).ok();
+    to.keepsApplying =
+        !watch.awaitStoppable(job, kLockPatience, Duration::zero()).ok() || isInLongTransaction(job, watch.clock());
     return Done{};
 }
 

@@ -10,7 +10,9 @@ import unittest
 import pymysql
 from harness.slowlink import SlowLink
 from sandbox import process
+from sandbox.node import Node
 from sandbox.topology import WRITER, WRITER_PASSWORD
+from sandbox.writer import now
 
 from .. import servers
 from ..stage import Scenario
@@ -87,6 +89,63 @@ class LatePromotion(Failover):
         candidate.sql("SET GLOBAL read_only = OFF")
 
 
+@needs_root
+class SwitchoverInDoubt(Scenario):
+    """Without a policy. The link to n2 fails just as a switchover makes it writable."""
+
+    nodes, netns, timeouts = 3, True, "tuned"
+    flavors = ("mariadb", "mysql84")
+    settings = {"ReplicationCredentialsQuery": servers.CREDENTIALS_QUERY}
+
+    def begin(self, **overrides) -> None:
+        self.link = self.enterContext(contextlib.closing(SlowLink.to_server(self.sb, "n2")))
+        super().begin(**overrides)
+
+    def switch_over(self, arrives: bool) -> None:
+        with self.sb.writer(rate=50) as writer:
+            self.link.delay("SET GLOBAL read_only = OFF", then=self.link.cut)
+            said = self.said(None, "graceful-master-takeover-auto", "-i", self.sb.master.address, "-d", self.sb.node("n2").address)
+            self.assertIn("may have accepted writes, so it stays the new master", said.stderr)
+            self.baton.suspend()
+            self.link.mend()
+            if arrives:
+                self.link.deliver()
+            self.assertEqual(servers.writeable(self.sb.node("n2")), arrives)
+            self.baton.resume()
+            self.assertEqual(self.settled(60).name, "n2")
+            writer.await_ack(now(), 30)
+        self.assertEqual(writer.lost("n2"), [])
+
+    def test_the_promotion_arrives_late(self):
+        self.switch_over(arrives=True)
+
+    def test_the_promotion_is_lost(self):
+        self.switch_over(arrives=False)
+
+
+def begin_long_statement(test: Scenario, replica: Node) -> None:
+    """The replica applies it until its long_query_time is restored."""
+    test.sb.master.sql("CREATE TABLE test_baton.slow (id INT PRIMARY KEY); CREATE FUNCTION test_baton.slowly() RETURNS INT "
+                       "DETERMINISTIC BEGIN WHILE @@GLOBAL.long_query_time = 77 DO DO SLEEP(0.2); END WHILE; RETURN 1; END")
+    replica.sql("SET GLOBAL long_query_time = 77")
+    test.sb.master.sql("SET SESSION binlog_format = STATEMENT; INSERT INTO test_baton.slow VALUES (test_baton.slowly())")
+    test.wait(lambda: replica.sql("SELECT ID FROM information_schema.PROCESSLIST WHERE STATE = 'User sleep'"), LIMIT,
+              "the replica does not apply the statement")
+
+
+class BusyReplica(Managed):
+    flavors = ("mysql84",)
+
+    def test_a_failover_does_not_wait_for_its_long_statement(self):
+        replica = self.sb.node("n3")
+        with self.sb.writer(rate=50) as writer:
+            begin_long_statement(self, replica)
+            self.assertEqual(self.replaced(writer, "n1").name, "n2")
+            replica.sql("SET GLOBAL long_query_time = DEFAULT")
+        self.sb.caught_up("n3", "n2")
+        self.assert_has_all(writer, replica)
+
+
 class LateStop(Scenario):
     """STOP REPLICA waits for a statement that the SQL thread applies, for longer than its step may take."""
 
@@ -94,12 +153,7 @@ class LateStop(Scenario):
 
     def test_replication_is_started_after_the_stop_has_completed(self):
         replica = self.sb.node("n2")
-        self.sb.master.sql("CREATE TABLE test_baton.slow (id INT PRIMARY KEY); CREATE FUNCTION test_baton.slowly() RETURNS INT "
-                           "DETERMINISTIC BEGIN WHILE @@GLOBAL.long_query_time = 77 DO DO SLEEP(0.2); END WHILE; RETURN 1; END")
-        replica.sql("SET GLOBAL long_query_time = 77")
-        self.sb.master.sql("SET SESSION binlog_format = STATEMENT; INSERT INTO test_baton.slow VALUES (test_baton.slowly())")
-        self.wait(lambda: replica.sql("SELECT ID FROM information_schema.PROCESSLIST WHERE STATE = 'User sleep'"), LIMIT,
-                  "n2 does not apply the statement")
+        begin_long_statement(self, replica)
         self.said(1, "restart-replica", "-i", replica.address)
         self.assertTrue(replica.sql("SELECT ID FROM information_schema.PROCESSLIST WHERE INFO LIKE 'STOP %'"))
         self.holds_for(8, self.has_repair, "the repair is dropped while the STOP can still take effect")
