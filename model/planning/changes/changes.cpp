@@ -14,6 +14,7 @@
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/failover/orderedrecovery.h"
 #include "model/planning/plan/planwriter.h"
+#include "model/planning/repair/repairplan.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 
@@ -250,6 +251,7 @@ Status regroupBinlogServers(const Change &change)
 
 Status detach(const Change &change)
 {
+    BATON_CHECK(checkSourceHasRelayLog(change.fleet, change.server->instance));
     return change.writer.detach(change.server->key());
 }
 

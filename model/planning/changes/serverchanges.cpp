@@ -112,14 +112,15 @@ Status checkCanReceiveAgain(const Change &change)
 }
 
 /// MariaDB deletes the relay logs of a replica that uses GTID when it starts after both threads were stopped.
-Status checkMayStartAnew(const Change &change)
+Status checkMayStartAnew(const Change &change, bool isRestart)
 {
     const Instance &instance = change.server->instance;
     if (instance.replication.gtidUse != GtidUse::MariaDb || hasAppliedAll(instance))
         return Done{};
     const Status may = checkCanReceiveAgain(change);
+    const bool keepsReceiving = !isRestart && instance.replication.ioThread == ThreadState::Running;
     if (may.ok())
-        return checkHasNotPurged(masterOf(change.fleet, instance.key)->instance, instance);
+        return keepsReceiving ? may : checkSourceHasRelayLog(change.fleet, instance);
     if (instance.replication.ioThread == ThreadState::Stopped && forgetsOnRestart(instance))
         return cannotPlan(
             u"start-discards-relay-log",
@@ -208,7 +209,7 @@ Status startReplica(const Change &change)
     BATON_CHECK(checkReplicates(change));
     BATON_CHECK(checkIsNotPartlyRebuilt(*change.server));
     if (change.server->instance.replication.sqlThread == ThreadState::Stopped)
-        BATON_CHECK(checkMayStartAnew(change));
+        BATON_CHECK(checkMayStartAnew(change, false));
     only(change, QStringLiteral("Start replication"), StepKind::StartReplication,
          QStringLiteral("The operator requested this change."))
         .text = kUntilItApplies;
@@ -234,7 +235,7 @@ Status stopReplicaNicely(const Change &change)
 
 Status restartReplica(const Change &change)
 {
-    BATON_CHECK(checkMayStartAnew(change));
+    BATON_CHECK(checkMayStartAnew(change, true));
     BATON_CHECK(stopReplica(change));
     BATON_CHECK(startReplica(change));
     say(change, QStringLiteral("Stop and start the replication of %1."));
@@ -293,6 +294,7 @@ Status delayReplication(const Change &change)
     BATON_CHECK(checkReplicates(change));
     BATON_TRY(seconds, numberGiven(change, QStringLiteral("a delay in seconds (-duration 10m, or 0s for none)")));
     BATON_CHECK(checkCanReceiveAgain(change));
+    BATON_CHECK(checkSourceHasRelayLog(change.fleet, change.server->instance));
     change.writer.plan().summary = QStringLiteral("Delay %1 by %2 s.").arg(change.name(), change.order.value);
     stopThreads(change, QStringLiteral("Its replication settings are changed."));
     only(change, QStringLiteral("Change its replication settings"), StepKind::SetDelay,
@@ -494,6 +496,8 @@ Status changeSemiSync(const Change &change)
                 "Baton manages semi-sync for %1, because its cluster has the durability policy %2. To keep a replica from "
                 "acknowledging, give it priority 0 with DetectSemiSyncEnforcedQuery; to manage semi-sync yourself, set Durability to unmanaged"),
             {master->key().toString(), toString(record->policy)});
+    if (!ofMaster && forgetsOnRestart(change.server->instance))
+        BATON_CHECK(checkSourceHasRelayLog(change.fleet, change.server->instance));
     if (!on && !ofMaster)
         warnOfMissingAcknowledgements(change);
     say(change,

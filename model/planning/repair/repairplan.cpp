@@ -36,10 +36,12 @@ bool isGoneAsMaster(const FleetSnapshot &fleet, const PendingRepair &repair, con
     const ServerPtr master = fleet.find(repair.master);
     if (!master || isLostInRecovery(master->marks))
         return true;
-    // A new master that has not lost its source yet is still drawn below the old one.
-    const bool isNewMaster = master->key() == server.key() && repair.source == InstanceKey();
     const ClusterPtr cluster = fleet.clusterOf(master->key());
-    return !isNewMaster && cluster && hasHandedOver(*cluster, *master);
+    // A new master that has not lost its source yet is still drawn below the old one.
+    const ServerPtr root = cluster ? cluster->master() : nullptr;
+    const bool isBelowOldMaster = master->key() == server.key() && repair.source == InstanceKey()
+        && (!root || root->instance.readOnly || repair.interimSources.contains(root->key()));
+    return !isBelowOldMaster && cluster && hasHandedOver(*cluster, *master);
 }
 
 /// The record says so before the promotion, which may still be rolled back.
@@ -63,11 +65,12 @@ void writeThreads(const Change &change, const PendingRepair &repair)
 {
     constexpr int kFatalError = 1236, kFatalErrorOfMySql8 = 13114;
     const Replication &link = change.server->instance.replication;
-    const bool ioThread = repair.startsIoThread && link.ioThread == ThreadState::Stopped
-        && link.lastIoErrno != kFatalError && link.lastIoErrno != kFatalErrorOfMySql8;
-    const bool sqlThread = repair.startsSqlThread && link.sqlThread == ThreadState::Stopped && link.lastSqlErrno == 0;
-    if (!ioThread && !sqlThread)
+    const bool ioThread =
+        repair.startsIoThread && link.lastIoErrno != kFatalError && link.lastIoErrno != kFatalErrorOfMySql8;
+    const bool sqlThread = repair.startsSqlThread && link.lastSqlErrno == 0;
+    if (!(ioThread && link.ioThread == ThreadState::Stopped) && !(sqlThread && link.sqlThread == ThreadState::Stopped))
         return;
+    // The step also names a thread that still runs, because an earlier STOP may be waiting for it.
     Step &start = addRepairStep(change, StepKind::StartReplication);
     start.text = kKeepsRelayLog;
     start.starts = threadsFor(ioThread, sqlThread);
@@ -96,8 +99,7 @@ Status writeMoveBack(const Change &change, const PendingRepair &repair)
             QStringLiteral("%1 has received what it has not applied, and its master is unreachable and cannot send it "
                            "again"),
             {change.name()});
-    if (!hasAppliedAll(server.instance))
-        BATON_CHECK(checkHasNotPurged(present->instance, server.instance));
+    BATON_CHECK(checkSourceHasRelayLog(change.fleet, server.instance));
     Step &step = addRepairStep(change, StepKind::PointTo, OnFailure::Continue);
     step.other = change.destination;
     step.starts = threadsFor(repair.startsIoThread || link.ioThread != ThreadState::Stopped,
@@ -333,18 +335,23 @@ Result<Plan> planReconnect(const FleetSnapshot &fleet, const ChangeOrder &order,
     return plan;
 }
 
+bool lacksRelayLogPosition(const Instance &replica)
+{
+    return replica.version.isMariaDb() && replica.replication.relayLog.position == 0;
+}
+
 bool mayHaveDamagedRelayLog(const Instance &replica)
 {
     const Replication &link = replica.replication;
     if (!replica.usesGtid() || !link.master.isValid() || link.sqlThread != ThreadState::Stopped)
         return false;
-    // RESET REPLICA empties both names of the source's binary log. After a crash, one of them can be empty.
-    const bool wasReset = link.read.file.isEmpty() && link.executed.file.isEmpty();
+    // RESET REPLICA empties both names of the source's binary log. So can a power failure.
+    const bool wasReset = link.read.file.isEmpty() && link.executed.file.isEmpty() && !lacksRelayLogPosition(replica);
     return isRelayLogError(link.lastSqlErrno)
         || (link.ioThread == ThreadState::Stopped && link.lastSqlErrno == 0 && !wasReset);
 }
 
-Status checkHasNotPurged(const Instance &source, const Instance &replica)
+static Status checkHasNotPurged(const Instance &source, const Instance &replica)
 {
     const qint64 gone = goneFrom(source, replica);
     if (gone == 0)
@@ -353,6 +360,12 @@ Status checkHasNotPurged(const Instance &source, const Instance &replica)
                       QStringLiteral("%2 has purged %3 that %1 has not applied, so the relay log of %1 is kept. To "
                                      "give it up: rebuild -i %1"),
                       {replica.key.toString(), source.key.toString(), transactionsText(gone)});
+}
+
+Status checkSourceHasRelayLog(const FleetSnapshot &fleet, const Instance &replica)
+{
+    const ServerPtr source = masterOf(fleet, replica.key);
+    return source && !hasAppliedAll(replica) ? checkHasNotPurged(source->instance, replica) : Status(Done{});
 }
 
 Status restartFromSource(const Change &change)

@@ -28,11 +28,14 @@ bool hasDeadConnection(const Server &replica, const Server &source);
 
 Result<Plan> planReconnect(const FleetSnapshot &fleet, const ChangeOrder &order, const Policy &policy);
 
+/// Whether a MariaDB could not read relay-log.info when it started, as after a power failure. RESET SLAVE leaves a position.
+bool lacksRelayLogPosition(const Instance &replica);
+
 /// Whether replication stands as it does with a damaged relay log. A replica that somebody has stopped can look the same.
 bool mayHaveDamagedRelayLog(const Instance &replica);
 
-/// An error if the relay log may be the only copy of what the source has purged, even if one of its events cannot be read.
-Status checkHasNotPurged(const Instance &source, const Instance &replica);
+/// An error if the relay log is the only copy of transactions that the source has purged.
+Status checkSourceHasRelayLog(const FleetSnapshot &fleet, const Instance &replica);
 
 /// Plans the rejoin of such a replica to its present source. Its relay log is reset only if the server cannot read it, and the
 /// source can send it again. A MariaDB source must have been asked for its binary logs.

@@ -4,13 +4,16 @@
 
 #include "model/durability/eligibility.h"
 #include "model/durability/protection.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/claims.h"
 #include "server/background/repair/durabilityservers.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
 #include "server/plans/repairrecords.h"
+#include "server/steps/checks/freshlook.h"
 #include "server/steps/replication/stopping.h"
 #include "server/steps/replication/tending.h"
+#include "server/steps/replication/waitingsteps.h"
 #include "server/steps/sessions/waitingcommits.h"
 #include "server/steps/writes/semisyncsettings.h"
 
@@ -529,14 +532,22 @@ Status DurabilityKeeper::changeReplica(Round &round, const DurabilityStep &step)
 {
     const QString change = step.action == DurabilityAction::EnableReplica ? u"replica on"_s : u"replica off"_s;
     const auto ranBefore = std::make_shared<std::atomic<bool>>(false);
+    const auto isStopped = std::make_shared<std::atomic<bool>>(false);
     round.silent.remove(step.replica); // it is back, and the next step must see this change
-    Status done =
-        withLock(round.jobs, step.replica,
-                 [this, stored = round.stored, record = step.record, change, ranBefore](ServerJob &job) -> Status {
-                     BATON_CHECK(store(stored, record));
-                     *ranBefore = job.instance.replication.ioThread == ThreadState::Running;
-                     return changeSemiSync(job, change).status;
-                 });
+    const auto work = [this, stored = round.stored, step, change, ranBefore, isStopped](ServerJob &job) -> Status {
+        BATON_CHECK(store(stored, step.record));
+        *ranBefore = job.instance.replication.ioThread == ThreadState::Running;
+        // Its relay log may have the only copy of a commit that it acknowledges until it stops.
+        *isStopped = *ranBefore && step.action == DurabilityAction::DisableReplica && forgetsOnRestart(job.instance);
+        if (*isStopped) {
+            BATON_CHECK(stopReceiver(job).status);
+            BATON_CHECK(job.look());
+        }
+        return changeSemiSync(job, change).status;
+    };
+    Status done = withLock(round.jobs, step.replica, work);
+    if (done.ok() && *isStopped)
+        return startWithoutRelayLog(round, step.replica);
     if (done.ok() || done.error().code == ErrorCode::Conflict || done.error().code == ErrorCode::Storage)
         return done;
     // The request may have ended between its STOP and its START.
@@ -552,6 +563,29 @@ Status DurabilityKeeper::changeReplica(Round &round, const DurabilityStep &step)
     const std::lock_guard lock(m_mutex);
     m_histories[round.master].tried.insert(step.replica, m_parts.clock.now());
     return done;
+}
+
+/// Starts the IO thread of a MariaDB whose SQL thread is stopped. That discards its relay log, so it has to be elsewhere too.
+Status DurabilityKeeper::startWithoutRelayLog(Round &round, const InstanceKey &replica)
+{
+    const auto isElsewhere = [&] {
+        FleetSnapshot fleet = *m_parts.watch.fleet();
+        QList<InstanceKey> keys;
+        for (const ServerPtr &one : fleet.replicasOf(round.master))
+            keys << one->key();
+        QSet<InstanceKey> asked;
+        lookAt(round.jobs, keys, fleet, asked);
+        return isRelayLogElsewhere(fleet, round.master, replica);
+    };
+    for (const Deadline deadline{m_parts.clock.now() + 1s}; !isElsewhere(); std::this_thread::sleep_for(100ms)) {
+        if (deadline.passed(m_parts.clock.now())) {
+            logWarning(u"The IO thread of %1 stays stopped, because a start would discard its relay log, which may be "
+                       "the only copy."_s.arg(replica.toString()));
+            return Done{};
+        }
+    }
+    return withLock(round.jobs, replica,
+                    [](ServerJob &job) { return job.link.execute(wordsFor(job.instance).startReceiver()); });
 }
 
 /// Former masters have kept the policy's timeout, so they get the former settings too.

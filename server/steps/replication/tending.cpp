@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/replication/tending.h"
 
-#include "model/analysis/receivererror.h"
 #include "model/gtid/gtidset.h"
 #include "model/gtid/mariadbgtid.h"
 #include "model/gtid/transactions.h"
@@ -251,10 +250,6 @@ StepOutcome changeSemiSync(ServerJob &job, const QString &what)
     const QString set = ofMaster ? ReplicationWords::setSemiSyncMaster(semiSync.sourceWords, on)
                                  : ReplicationWords::setSemiSyncReplica(semiSync.sourceWords, on);
     const ReplicationWords words = wordsFor(job.instance);
-    // The start would delete a damaged relay log. Its repair does that, if the source can send it again.
-    if (receives && !on && forgetsOnRestart(job.instance) && isRelayLogError(job.instance.replication.lastSqlErrno))
-        return ended(runAll(job, {set, words.stopReceiver()}),
-                     text + QStringLiteral("; its IO thread stays stopped, because its relay log is damaged"));
     // One request, so that the server starts the thread again even if Baton dies.
     const Status done =
         job.link.execute(receives ? QStringList{set, words.stopReceiver(), words.startReceiver()}.join(u"; ") : set);
@@ -323,7 +318,7 @@ Result<bool> hasDamagedRelayLog(ServerJob &job)
     constexpr int kFirstEvent = 4;
     BATON_CHECK(job.look());
     const Replication &link = job.instance.replication;
-    if (!mayHaveDamagedRelayLog(job.instance) || link.lastSqlErrno != 0)
+    if (!mayHaveDamagedRelayLog(job.instance) || link.lastSqlErrno != 0 || lacksRelayLogPosition(job.instance))
         return mayHaveDamagedRelayLog(job.instance);
     // Every relay log begins with a format description. A server that could not open its relay log shows no event.
     const Answer events = job.link.ask(wordsFor(job.instance).relayLogEvents({link.relayLog.file, kFirstEvent}, 1));

@@ -136,6 +136,28 @@ class ReplicaLosesPower(OnDisks):
         self.assert_has_all(writer, self.replica)
 
 
+class UnreadablePosition(policies.Managed):
+    """The files of a MariaDB that has lost power soon after it was repointed: relay-log.info is empty, and master.info names no binary log."""
+
+    flavors = ("mariadb", "mariadb118")
+
+    def test_its_relay_log_is_reset(self):
+        replica = self.sb.node("n3")
+        replica.fault("kill9")
+        info = replica.data / "master.info"
+        lines = info.read_text().split("\n")
+        info.write_text("\n".join([lines[0], "", "4", *lines[3:]]))
+        (replica.data / "relay-log.info").write_text("")
+        replica.fault("start")
+        self.wait(lambda: servers.follows(replica, self.sb.master), 60, "n3 stays stopped")
+
+    def test_a_replica_that_somebody_has_reset_stays_stopped(self):
+        replica = self.sb.node("n3")
+        replica.sql("STOP SLAVE; RESET SLAVE")
+        self.holds_for(8, lambda: not servers.follows(replica, self.sb.master), "Baton has started it")
+        self.ends_otherwise = "n3 is stopped"
+
+
 class DamagedEvent(policies.Managed):
     flavors = OnDisks.flavors
 
@@ -150,6 +172,26 @@ class DamagedEvent(policies.Managed):
             file.write(b"xxxx")
         return log
 
+    def purge_master(self) -> None:
+        master = self.sb.master
+        master.sql("FLUSH BINARY LOGS")
+
+        def is_purged() -> bool:
+            master.sql(f"PURGE BINARY LOGS TO '{master.binlog_position()[0]}'")
+            return len(master.sql("SHOW BINARY LOGS")) == 1
+        self.wait(is_purged, 30, "the master has purged its logs")
+
+    def test_no_command_discards_an_intact_only_copy(self):
+        replica = self.sb.node("n3")
+        replica.sql(f"STOP {self.kind.replica_word} SQL_THREAD")
+        self.sb.master.sql("CREATE TABLE test_baton.later (a INT)")
+        self.wait(lambda: any(b"test_baton.later" in path.read_bytes() for path in replica.data.glob("*relay*.0*")), 30, "n3 has it")
+        self.purge_master()
+        for command in (["detach-replica"], ["delay-replication", "-duration", "1m"]):
+            self.assertIn("is kept", self.said(1, *command, "-i", replica.address).stderr)
+        self.said(0, "start-replica", "-i", replica.address)
+        self.wait(lambda: replica.sql("SHOW TABLES FROM test_baton LIKE 'later'"), 60, "it has applied its relay log")
+
     @same_everywhere
     def test_the_relay_log_is_reset(self):
         replica = self.sb.node("n3")
@@ -158,14 +200,9 @@ class DamagedEvent(policies.Managed):
         self.wait(lambda: replica.sql("SHOW TABLES FROM test_baton LIKE 'later'"), 60, "it has applied both")
 
     def test_the_relay_log_is_kept_if_the_source_has_purged_it(self):
-        replica, master = self.sb.node("n3"), self.sb.master
+        replica = self.sb.node("n3")
         log = self.damage(replica)
-        master.sql("FLUSH BINARY LOGS")
-
-        def is_purged() -> bool:
-            master.sql(f"PURGE BINARY LOGS TO '{master.binlog_position()[0]}'")
-            return len(master.sql("SHOW BINARY LOGS")) == 1
-        self.wait(is_purged, 30, "the master has purged its logs")
+        self.purge_master()
         replica.sql(f"START {self.kind.replica_word} SQL_THREAD")
         self.wait(lambda: f"so the relay log of {replica.address} is kept" in str(self.baton.explain("n1")["nextSteps"]), 60,
                   "explain says why the repair fails")

@@ -210,6 +210,32 @@ private Q_SLOTS:
         QCOMPARE(c.recorded(), u"protected b c");
     }
 
+    void aReplicaThatStopsAcknowledgingKeepsTheOnlyCopyOfACommit_data()
+    {
+        QTest::addColumn<bool>("isOnlyCopy");
+        QTest::newRow("c has it too") << false;
+        QTest::newRow("c lacks it, and the master dies") << true;
+    }
+    void aReplicaThatStopsAcknowledgingKeepsTheOnlyCopyOfACommit()
+    {
+        QFETCH(bool, isOnlyCopy);
+        KeptCluster c(Lossless);
+        c.servers.with(u"b"_s, [](MemoryServer &one) { one.link.applierError = u"Duplicate entry"_s; });
+        c.servers.write(u"a"_s);
+        c.interposer = [&](const QString &host, const QString &statement) -> Response {
+            if (isOnlyCopy && host == u"b" && statement.contains(u"IO_THREAD") && c.servers.state(u"a"_s).runs) {
+                c.set("c", &MemoryServer::isCutOff);
+                c.servers.write(u"a"_s);
+                c.servers.kill(u"a"_s);
+            }
+            return {};
+        };
+        c.run(10s);
+        QVERIFY(!c.instance("b").semiSync.replicaEnabled);
+        QVERIFY(c.servers.state(u"b"_s).link.relayLog.contains(c.servers.state(u"a"_s).log.last()));
+        QCOMPARE(ioThreadRuns(c, "b"), !isOnlyCopy || flavorOfRun() != Flavor::MariaDB);
+    }
+
     void aReplicaThatAJobRestartsCausesNoWarning()
     {
         KeptCluster c;
