@@ -128,6 +128,7 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
     const auto placeOf = [&](const GtidSet &has, bool isInNext) {
         return placeAfter((source != nullptr ? passedIn(*source, has, server) : 0) + int(isInNext));
     };
+    const bool lacksRelayLogInfo = link.isDamaged && server.isMariaDb() && !link.hasPositions;
     const QString file = link.hasPositions ? u"binlog.000001"_s : u""_s;
     const GtidSet received = server.executed.united(link.retrieved);
     const bool isApplied = link.relayLog.isEmpty();
@@ -149,8 +150,9 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
                 {u"Read_Source_Log_Pos"_s, link.hasPositions ? placeOf(received, link.lacksRest) : u"4"_s},
                 {u"Relay_Source_Log_File"_s, file},
                 {u"Exec_Source_Log_Pos"_s, link.hasPositions ? placeOf(server.executed, false) : u"0"_s},
-                {u"Relay_Log_File"_s, u"relay.000001"_s},
-                {u"Relay_Log_Pos"_s, placeAfter(link.retrieved.intersected(server.executed).count())},
+                {u"Relay_Log_File"_s, lacksRelayLogInfo ? u""_s : u"relay.000001"_s},
+                {u"Relay_Log_Pos"_s,
+                 lacksRelayLogInfo ? u"0"_s : placeAfter(link.retrieved.intersected(server.executed).count())},
                 {u"Replica_IO_Running"_s, isPreparing ? u"Preparing"_s : wordOf(link.receiver)},
                 {u"Replica_SQL_Running"_s, wordOf(link.applier)},
                 {u"Last_IO_Errno"_s, QString::number(link.receiverError)},

@@ -158,8 +158,9 @@ private:
         if (function == u"IF")
             return evaluate(arguments.value(isTrue(first) ? 1 : 2));
         const QString lock = first.value_or(QString());
-        const auto holder = std::ranges::find_if(std::as_const(m_server.connections),
-                                                 [&lock](const auto &one) { return one->userLocks.contains(lock); });
+        const auto holder = std::ranges::find_if(std::as_const(m_server.connections), [&](const auto &one) {
+            return one->userLocks.contains(lock) && (!m_server.sharesUserLocks || one->id == m_session.id);
+        });
         const bool isFree = holder == m_server.connections.cend();
         if (function == u"IS_USED_LOCK")
             return isFree ? Value() : Value(QString::number((*holder)->id));

@@ -179,7 +179,12 @@ void MemoryFleet::cutPower(const QString &host, Damage damage)
             && present < server.linkChangedAt + kUnsyncedFor)
             server.link = server.syncedLink;
         server.dropRelayLog();
-        server.link.isDamaged = server.link.isDamaged || (damage == Damage::RelayLogInfo && server.link.exists());
+        // A MySQL that has not connected since its source was changed just begins its first relay log again.
+        const bool canBeDamaged = server.link.exists() && (server.isMariaDb() || server.link.hasPositions);
+        server.link.isDamaged = server.link.isDamaged || (damage == Damage::RelayLogInfo && canBeDamaged);
+        // A MariaDB's files are then as they were before it first connected to its source.
+        if (server.link.isDamaged && server.isMariaDb() && steadyNow() < server.link.connectedAt + kUnsyncedFor)
+            server.link.hasPositions = false;
     });
 }
 

@@ -111,6 +111,7 @@ struct MemoryServer {
     mutable int listsOfSessions = 0;   ///< how many were asked for while its applier waited
     bool diskIsFull = false;           ///< commits wait for room, and read_only waits for them
     bool isClosing = false;            ///< it lists a session that waits to make it read-only
+    bool sharesUserLocks = false;      ///< no session sees those of another, unlike on any real server
     bool isGaleraNode = false;         ///< the only node of its cluster
     bool isLocked = false;             ///< a session has locked all tables, so that nothing is written
     std::map<qint64, QString> clients; ///< idle sessions and their users, of which `admin` ignores read_only

@@ -52,9 +52,9 @@ def main() -> int:
     parser.add_argument("--nodes", type=int, choices=(1, 2, 3), default=0,
                         help="one Baton, two on one backend, or three with raft (default: some lives of each)")
     parser.add_argument("--raft", action="store_const", dest="nodes", const=3, help="the same as --nodes 3")
-    parser.add_argument("--with", dest="groups", default="", metavar="GROUP,...", help="also the acts and laws of these groups")
+    parser.add_argument("--with", dest="groups", default="", metavar="GROUP,...", help="the groups of acts and laws (default: restarts,late,power)")
     parser.add_argument("--find", default="", metavar="PATTERN",
-                        help="stop at the first violation that matches this regular expression, and report no other")
+                        help="stop at the first violation whose `STEP: MESSAGE` matches this regular expression, and report no other")
     parser.add_argument("--tests", required=True, help=argparse.SUPPRESS)
     options = parser.parse_args()
     seeds = range(options.seed, options.seed + -(-options.acts // (LIVES * ACTS)))

@@ -111,8 +111,8 @@ QString MemoryLife::switchBySql(const QString &server, const QString & /*other*/
     return {};
 }
 
-/// A new installation with the package's defaults and Baton's account: empty and writable. No application uses it.
-QString MemoryLife::reinstall(const QString &server, const QString & /*other*/)
+/// Another server responds under that name. It has Baton's account, and no application of the cluster uses it.
+void MemoryLife::replaceByStranger(const QString &server, const std::function<void(MemoryServer &)> &setUp)
 {
     constexpr quint32 kFirstNewId = 100;
     m_rules.strangers.insert(server);
@@ -124,16 +124,26 @@ QString MemoryLife::reinstall(const QString &server, const QString & /*other*/)
         fresh.ip = fresh.dnsRecord = one.ip;
         one = std::move(fresh);
     });
+    m_world.servers.with(server, setUp);
     countLosses();
     m_world.servers.start(server);
+    VirtualTime::pass(15s); // Baton's reaction belongs to this step
+}
+
+/// With the package's defaults, it is empty and writable.
+QString MemoryLife::reinstall(const QString &server, const QString & /*other*/)
+{
+    replaceByStranger(server, [](MemoryServer &) {});
     return {};
 }
 
-/// The host of a server that is down gets another job, and other data.
+/// The host of a server that is down gets another job and other data, but keeps its my.cnf.
 QString MemoryLife::reuse(const QString &server, const QString & /*other*/)
 {
-    (void)reinstall(server, {});
-    (void)m_world.servers.write(server, 3);
+    replaceByStranger(server, [myCnf = m_world.servers.state(server).configured](MemoryServer &one) {
+        one.configured = myCnf;
+        one.commit();
+    });
     return {};
 }
 

@@ -68,6 +68,8 @@ QString MemoryLife::cutPower(const QString &server, const QString &seconds)
         return {};
     m_outside << server;
     m_world.servers.cutPower(server, MemoryFleet::Damage(seconds.toInt() % 3));
+    if (!hasPolicy() && m_world.servers.state(server).link.isDamaged) // only a person resets its relay log
+        m_stopped << server;
     countLosses();
     after(durationOf(seconds), [this, server] {
         if (!m_world.servers.state(server).hasPower)

@@ -29,6 +29,7 @@ MemoryLife::MemoryLife(const LifeSetup &setup)
         m_world.servers.with(host, [this](MemoryServer &server) {
             constexpr std::array<Duration, 6> kLags{0ms, 0ms, 0ms, 20ms, 300ms, 3s};
             server.hasApplications = true;
+            server.sharesUserLocks = m_setup.with.contains(u"no-locks");
             server.lag = kLags[size_t(m_random.bounded(int(kLags.size())))];
         });
     chooseFeatures(setup.seed);
@@ -40,7 +41,7 @@ MemoryLife::MemoryLife(const LifeSetup &setup)
         m_service->discover(kOtherMaster.toString());
     if (nodes == 2)
         m_peer = startNode(nullptr, u"peer"_s);
-    if (!m_service->real.marking.setClusterAlias(u"dba"_s, u"a:3306"_s, m_alias).ok())
+    if (m_policy.clusterNameToAlias.isEmpty() && !marking().setClusterAlias(u"dba"_s, u"a:3306"_s, m_alias).ok())
         throw std::runtime_error("the alias is not recorded");
     m_applications = std::thread([this] {
         for (; !m_end.closed(); m_end.take(steadyNow() + 900ms))
@@ -76,7 +77,9 @@ void MemoryLife::chooseFeatures(quint32 seed)
         m_world.servers.add(u"y"_s, kOtherMaster.toString());
     }
     m_policy.mostLostTransactions = std::array{-1, -1, -1, 0, 2}.at(random.bounded(5));
-    m_policy.fenceOnIsolation = m_rules.isFarSideFenced = m_world.group && random.bounded(2) > 0;
+    m_policy.fenceOnIsolation = m_world.group && random.bounded(2) > 0;
+    if (random.bounded(2) > 0) // as `baton init` writes it
+        m_settings.clusterNameToAlias = m_policy.clusterNameToAlias = {{u"^[a-e]:3306$"_s, m_alias}};
     m_site.hookStarts = [this](const MemorySite::HookRun &run) {
         m_rules.seeHookStart(run);
         if (!run.isRebuild && m_site.published(m_alias).readers.contains(InstanceKey{run.host, 3306}))
@@ -311,7 +314,8 @@ QString MemoryLife::last(const QString &server, const QString &)
 
 QString MemoryLife::boot(const QString &server, const QString &)
 {
-    m_stopped.remove(server);
+    if (!m_hasLastingFault) // otherwise a rollback may stop its thread again, or its relay log may be damaged
+        m_stopped.remove(server);
     m_world.servers.start(server);
     return {};
 }

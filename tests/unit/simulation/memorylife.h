@@ -16,7 +16,8 @@ struct LifeSetup {
     int nodes = 1;    ///< 1; 2, which share a backend; or 3, with raft
     int servers = 3;
     DurabilityPolicy policy = DurabilityPolicy::Unmanaged;
-    QStringList with{}; ///< the groups of acts and laws that are not on by default
+    /// The groups of acts and laws, beside those that every life has.
+    QStringList with{QStringLiteral("restarts"), QStringLiteral("late"), QStringLiteral("power")};
 };
 
 /// A fleet in memory that goes through acts, each of which begins with what the one before has left. Like tests/year, which
@@ -34,7 +35,7 @@ public:
     /// Whether the first part of the act could be drawn now.
     bool isPossible(const QString &act);
     /// An act that is possible now.
-    QString draw();
+    QString draw() { return withDba(drawStep()); }
     /// Carries it out, and lets the service come to rest. Returns what is not as it must be then; empty when all is well.
     QString live(const QString &act);
     /// The tables in which the backends of the raft nodes differ. live() compares them only now and then.
@@ -69,6 +70,8 @@ private:
     /// Empty if none is possible.
     QString drawAct(const Seen &seen, const std::function<bool(const Act &)> &fits);
     QString drawDisturbances(const Seen &seen);
+    QString drawStep();
+    QString withDba(const QString &step);
     static const Act *actOf(const QString &name);
     QString carryOut(const QStringList &words);
     Seen look();
@@ -133,6 +136,7 @@ private:
     bool hasBlockers() const;
     QStringList unfinishedRebuilds() const;
     void helpAfter(Duration time);
+    void closeWritableReplicas();
     bool isRefusedWith(QStringView words) const;
     void recoverByHand();
     QStringList staleAlerts(const Seen &seen) const;
@@ -179,6 +183,7 @@ private:
     void promoteBySql(const QString &candidate);
     QString endOutageBySql(const QString &dba, const QString &seconds);
     QString switchBySql(const QString &server, const QString &other);
+    void replaceByStranger(const QString &server, const std::function<void(MemoryServer &)> &setUp);
     QString reinstall(const QString &server, const QString &other);
     QString reuse(const QString &server, const QString &other);
     QString restoreServer(const QString &server, const QString &other);

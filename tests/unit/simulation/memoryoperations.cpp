@@ -132,6 +132,8 @@ void MemoryLife::helpAfter(Duration time)
     }
     if (time >= (hasPolicy() ? 30s : 45s) && (hasPolicy() || m_hasLastingFault))
         bringMasterBack();
+    if (time >= 30s && !hasPolicy())
+        closeWritableReplicas();
     const bool isRefused =
         !hasPolicy() && m_policy.mostLostTransactions >= 0 && time >= 40s && isRefusedWith(u"MaxLostTransactions");
     if (isRefused && !hasBlockers() && look().writers.isEmpty())
@@ -151,6 +153,15 @@ void MemoryLife::helpAfter(Duration time)
         (void)lift({}, {});
     } else if (look().writers.isEmpty()) {
         recoverByHand();
+    }
+}
+
+/// Without a policy, the manual leaves it to the operator to make a replica read-only that has started writable.
+void MemoryLife::closeWritableReplicas()
+{
+    for (const auto &[host, server] : look().servers) {
+        if (server.link.exists() && !server.isOn(u"read_only"_s) && !m_rules.isPromoted(host))
+            (void)change(u"set-read-only"_s, host);
     }
 }
 

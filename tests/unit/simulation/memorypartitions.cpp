@@ -4,6 +4,8 @@
 #include "tests/support/fleetbuilder.h"
 #include "tests/unit/simulation/memorylife.h"
 
+#include <QScopedValueRollback>
+
 namespace baton::test {
 
 using namespace Qt::StringLiterals;
@@ -119,6 +121,7 @@ QString MemoryLife::partition(const QString &far, const QString & /*other*/)
             VirtualTime::pass(1000ms / kTicks);
         }
     };
+    const QScopedValueRollback isFenced(m_rules.isFarSideFenced, node.has_value());
     separate(true);
     passSeconds(30);
     separate(false);

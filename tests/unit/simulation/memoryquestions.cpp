@@ -143,6 +143,7 @@ std::unique_ptr<MemoryService> MemoryLife::startNode(const MemoryRemains *left, 
 void MemoryLife::settle()
 {
     const Seen seen = look();
+    m_outside << m_lastMaster;
     m_outside.remove(seen.master);
     m_lastMaster = seen.master;
     m_mayAcceptLoss = false;
@@ -301,8 +302,10 @@ bool MemoryLife::mayStandAside(QString host, const Seen &seen) const
     if (seen.servers.at(seen.master).executed.subtracted(server.executed).toString().contains(ofItsServerId + u'-'))
         return true;
     for (size_t steps = 0; steps <= seen.servers.size(); ++steps) {
+        // A switchover cannot attach the old master to a new one that has just failed.
+        const bool isOutside = m_outside.contains(host) || (host == m_lastMaster && m_hasLastingFault);
         if ((m_stopped.contains(host) && seen.servers.contains(host))
-            || ((!m_policy.rejoinOldMaster || m_leftBehind.contains(host)) && m_outside.contains(host)))
+            || ((!m_policy.rejoinOldMaster || m_leftBehind.contains(host)) && isOutside))
             return true;
         if (!seen.servers.contains(host))
             break;

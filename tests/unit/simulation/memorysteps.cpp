@@ -90,7 +90,6 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         return seen.followers() + onlyIf(!seen.master.isEmpty(), {seen.master, u"all"_s, u"all"_s});
     };
     const auto baton = [](const Life &, const Seen &) { return QStringList{u"baton"_s}; };
-    const auto dba = [](const Life &, const Seen &) { return QStringList{u"dba"_s}; };
     const auto undrained = [](const Life &life, const Seen &seen) {
         return onlyIf(life.m_drained.isEmpty() && !seen.followers().isEmpty(), seen.followers() << seen.master);
     };
@@ -169,7 +168,7 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"power", 2, &Life::cutPower, baton, Lasting, "power"},
         {"power-site", 2, &Life::cutPowerOfSite, running, Lasting, "power"},
         {"connections", 1, &Life::useUpConnections, running, Lasting, "refusals"},
-        {"promote", 6, &Life::endOutageBySql, dba, Lasting, "dba"},
+        {"promote", 0, &Life::endOutageBySql, besideAnother},
         {"sql-switch", 1, &Life::switchBySql, nextToMaster, Change, "dba"},
         {"reinstall", 8, &Life::reinstall, spare, Alone, "dba"},
         {"reuse", 4, &Life::reuse, away, Alone, "dba"},
@@ -205,7 +204,7 @@ void MemoryLife::drawWeights()
         const bool isOn = act.group == nullptr || m_setup.with.contains(QLatin1StringView(act.group));
         m_weights << (isOn ? act.often * std::max(factor, int(kAlways.contains(QLatin1StringView(act.name)))) : 0);
     }
-    m_disturbances = m_setup.with.isEmpty() ? 0 : 3 << random.bounded(4);
+    m_disturbances = 3 << random.bounded(4);
 }
 
 const MemoryLife::Act *MemoryLife::actOf(const QString &name)
@@ -276,7 +275,18 @@ QString MemoryLife::drawDisturbances(const Seen &seen)
     return text;
 }
 
-QString MemoryLife::draw()
+/// In a life with a DBA, they mostly look at the cluster while the step's last lasting fault goes on.
+QString MemoryLife::withDba(const QString &step)
+{
+    static const QRegularExpression kLastingFault(uR"((^|& )((?:before|after) \S+ \d+ )?(\S+) \S+ (\d+)$)"_s);
+    const QRegularExpressionMatch fault = kLastingFault.match(step);
+    const Act *act = actOf(fault.captured(3));
+    if (!m_setup.with.contains(u"dba") || !act || act->kind != Act::Kind::Lasting || m_random.bounded(4) == 0)
+        return step;
+    return u"%1 & %2promote dba %3"_s.arg(step, fault.captured(2)).arg(1 + m_random.bounded(fault.captured(4).toInt()));
+}
+
+QString MemoryLife::drawStep()
 {
     const Seen seen = look();
     const auto drawOr = [&](const QString &otherwise, const std::function<bool(const Act &)> &fits) {

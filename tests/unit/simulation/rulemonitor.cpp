@@ -24,7 +24,8 @@ void RuleMonitor::seeServer(const MemoryServer &server)
         return;
     const bool hasRestarted = std::exchange(m_counts.restarts[host], server.restarts) != server.restarts;
     const bool isWritable = server.runs && !server.isOn(u"read_only"_s) && !strangers.contains(host);
-    if (strangers.contains(host) && server.runs && !server.executed.isEmpty() && server.isOn(u"read_only"_s))
+    if (strangers.contains(host) && server.runs && !server.executed.isEmpty() && server.isOn(u"read_only"_s)
+        && server.configured.at(u"read_only"_s) == u"OFF")
         violations << u"Baton made %1 read-only, which is not of the cluster"_s.arg(host);
     seeSource(server);
     if (isWritable && !server.hangs)
@@ -54,7 +55,7 @@ void RuleMonitor::seeServer(const MemoryServer &server)
 
 void RuleMonitor::seeCommit(const MemoryServer &server)
 {
-    if (server.awaitedReplicas() == 0 && isProtected && isProtected(server.key))
+    if (server.awaitedReplicas() == 0 && server.key.host != promotedBySql && isProtected && isProtected(server.key))
         violations << u"a client of %1 got OK without semi-sync, although the record says that it is protected"_s.arg(
             server.key.host);
 }

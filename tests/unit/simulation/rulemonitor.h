@@ -31,6 +31,7 @@ public:
     QString untruthOf(const Job &job) const;
 
     bool isOnlyWriter(const QString &host) const { return m_responding.size() == 1 && m_responding.contains(host); }
+    bool isPromoted(const QString &host) const { return m_masters.contains(host); }
     int promotionsOf(const QString &host) const { return m_counts.promotions.value(host); }
 
     QString markedServer;        ///< the operator has put it into downtime or maintenance

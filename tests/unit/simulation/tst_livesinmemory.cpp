@@ -128,18 +128,17 @@ private:
     static void liveAsOrdered(int seed, DurabilityPolicy policy)
     {
         constexpr std::array kNodes{1, 1, 3, 2};
-        const LifeSetup setup{flavorOfRun(),
-                              quint32(seed),
-                              numberIn("BATON_LIFE_NODES", kNodes.at(size_t(seed) % kNodes.size())),
-                              numberIn("BATON_LIFE_SERVERS", 2 + (seed + seed / 4) % 4),
-                              policy,
-                              qEnvironmentVariable("BATON_LIFE_WITH").split(u',', Qt::SkipEmptyParts)};
+        LifeSetup setup{flavorOfRun(), quint32(seed),
+                        numberIn("BATON_LIFE_NODES", kNodes.at(size_t(seed) % kNodes.size())),
+                        numberIn("BATON_LIFE_SERVERS", 2 + (seed + seed / 4) % 4), policy};
+        if (!qEnvironmentVariableIsEmpty("BATON_LIFE_WITH"))
+            setup.with = qEnvironmentVariable("BATON_LIFE_WITH").split(u',');
         const QStringList given = qEnvironmentVariable("BATON_LIFE").split(u"; "_s, Qt::SkipEmptyParts);
         const qsizetype acts = given.isEmpty() ? numberIn("BATON_ACTS", kIsSanitized ? 8 : 30) : given.size();
         Outcome outcome = run(setup, acts, given, false);
         std::printf("steps: %lld\n", outcome.acts.size());
-        if (outcome.wrong.isEmpty()
-            || !outcome.wrong.contains(QRegularExpression(qEnvironmentVariable("BATON_LIFE_FIND"))))
+        const QRegularExpression wanted(qEnvironmentVariable("BATON_LIFE_FIND"));
+        if (outcome.wrong.isEmpty() || !(outcome.acts.last() + u": "_s + outcome.wrong).contains(wanted))
             return;
         const bool shortens = numberIn("BATON_LIFE_SHORTEN", 0) > 0
             || (given.isEmpty() && !qEnvironmentVariableIsSet("BATON_LIFE_SHORTEN"));
@@ -151,7 +150,8 @@ private:
             return;
         QTest::qFail(qPrintable(outcome.wrong), __FILE__, __LINE__);
         // Not in that message, which Qt Test cuts off.
-        const QString with = setup.with.isEmpty() ? QString() : u"BATON_LIFE_WITH=%1 "_s.arg(setup.with.join(u','));
+        const QString with =
+            setup.with == LifeSetup().with ? QString() : u"BATON_LIFE_WITH=%1 "_s.arg(setup.with.join(u','));
         std::printf("again: %sBATON_LIFE_NODES=%d BATON_LIFE_SERVERS=%d BATON_LIFE_SEED=%u BATON_LIFE='%s'\n%s\n",
                     qPrintable(with), setup.nodes, setup.servers, setup.seed, qPrintable(outcome.acts.join(u"; "_s)),
                     qPrintable(outcome.details));
