@@ -29,33 +29,40 @@ bool PlanRunner::acceptsWritesAllTheSame(const QList<Ended> &ended)
     return true;
 }
 
-/// A promotion that may have happened is not rolled back in a switchover, or under a policy: the old master takes no writes, and the other
-/// replicas have left it. If the new master is down, a failover of its own replaces it; if it is read-only, Baton makes it writable.
-bool PlanRunner::isMasterAllTheSame(int index, const QList<Ended> &ended)
+/// If the new master is down, a failover of its own replaces it. If it is read-only, Baton makes it writable.
+PlanRunner::Next PlanRunner::keepCandidate()
 {
-    const Plan &plan = m_result.plan;
-    if ((plan.masterChange.isEmpty() && !plan.isSwitch()) || !isPromotion(ended)
-        || (index == m_passedAt && didNothing(ended.first())))
-        return false;
-    m_result.errors.append(
-        QStringLiteral("%1 may have accepted writes, so it stays the new master").arg(plan.successor.toString()));
+    m_result.errors.append(QStringLiteral("%1 may have accepted writes, so it stays the new master")
+                               .arg(m_result.plan.successor.toString()));
     note(m_result.errors.last());
-    return true;
+    readSuccessor();
+    return Next::Stage;
 }
 
-/// Promotes another server, with a new plan. The one that did not answer may still become
-/// writeable later, so the delegate keeps it read-only.
-bool PlanRunner::promotesAnother(const QList<Ended> &ended)
+/// A promotion that may have happened is not rolled back. Under a policy or in a switchover, the other replicas have left the old master,
+/// so the candidate stays. Another failover promotes a different replica if it can, and the delegate keeps the first one read-only.
+/// Nothing if the plan has to end.
+std::optional<PlanRunner::Next> PlanRunner::settleDoubt(int index, const Ended &promotion)
 {
-    if (!isPromotion(ended) || ended.first().status.error().code == ErrorCode::Refused
-        || !m_delegate.keepsClosed(m_result.plan.successor))
-        return false;
+    const bool mayHaveHappened = index != m_passedAt || !didNothing(promotion);
+    if (!m_result.plan.masterChange.isEmpty())
+        return mayHaveHappened ? std::optional(keepCandidate()) : std::nullopt;
+    if (promotion.status.error().code == ErrorCode::Refused)
+        return std::nullopt;
+    if (m_result.plan.isSwitch())
+        return mayHaveHappened ? std::optional(keepCandidate()) : std::nullopt;
+    m_lessons.unable.insert(m_result.plan.successor, promotion.record.outcome);
+    Result<Plan> again = m_delegate.planAgain(m_lessons);
+    if (mayHaveHappened && !again.ok() && again.error().reason.code == u"no-candidate" && m_delegate.stillStands().ok())
+        return keepCandidate();
+    if (!m_delegate.keepsClosed(m_result.plan.successor))
+        return std::nullopt;
     m_result.pastNoReturn = false;
-    m_lessons.unable.insert(m_result.plan.successor, ended.first().record.outcome);
-    const StepOutcome again = planAgain();
-    if (!again.status.ok())
-        m_result.errors.append(again.text);
-    return again.status.ok();
+    const StepOutcome replaced = replaceBy(std::move(again));
+    if (replaced.status.ok())
+        return Next::NewPlan;
+    m_result.errors.append(replaced.text);
+    return std::nullopt;
 }
 
 } // namespace baton

@@ -233,12 +233,12 @@ PlanRunner::Next PlanRunner::goOnWithout(int index, const QList<Ended> &ended)
     const bool promotes = m_result.plan.stages.at(index).pointOfNoReturn;
     if (!m_result.pastNoReturn && chooseAnother(ended))
         return Next::NewPlan;
-    if (promotes && (acceptsWritesAllTheSame(ended) || isMasterAllTheSame(index, ended))) {
+    if (promotes && acceptsWritesAllTheSame(ended)) {
         readSuccessor();
         return Next::Stage;
     }
-    if (promotes && m_result.plan.masterChange.isEmpty() && promotesAnother(ended))
-        return Next::NewPlan;
+    if (const auto next = promotes && isPromotion(ended) ? settleDoubt(index, ended.first()) : std::nullopt)
+        return *next;
     endEarly(index, ended);
     // A change without a successor can stop here: no client waits for a new master, and later steps would build on the failed one.
     const bool isCopy = m_result.plan.isChange() && !m_result.plan.successor.isValid();

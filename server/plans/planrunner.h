@@ -172,8 +172,8 @@ private:
     void awaitHandshakes();
     static bool isPromotion(const QList<Ended> &ended);
     bool acceptsWritesAllTheSame(const QList<Ended> &ended);
-    bool promotesAnother(const QList<Ended> &ended);
-    bool isMasterAllTheSame(int index, const QList<Ended> &ended);
+    std::optional<Next> settleDoubt(int index, const Ended &promotion);
+    Next keepCandidate();
     void takeBack(QList<StepRecord> done);
     void recordLeftovers(bool isSuccessful);
     void note(const QString &message) { m_delegate.note(message); }

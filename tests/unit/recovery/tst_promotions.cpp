@@ -105,7 +105,6 @@ private Q_SLOTS:
         QCOMPARE(town.hand.passed - town.hand.takenBack, isBack ? 0 : 2); // the old master may take writes again
     }
 
-    /// Its old master stays closed, because there might be two otherwise. An operator decides.
     void aSwitchWhoseSuccessorDoesNotAnswerIsNotRolledBack()
     {
         PlanTown town;
@@ -116,7 +115,7 @@ private Q_SLOTS:
         const Execution end = town.hand.execute(plan);
         QVERIFY(end.successful && !end.outage);
         QVERIFY2(end.errors.join(u' ').contains(u"it stays the new master"), qPrintable(end.errors.join(u'\n')));
-        QCOMPARE(town.servers.picture(), u"a b<a c<a d<a"_s);
+        QCOMPARE(town.servers.picture(), u"a b<a c<b d<a"_s);
     }
 
     void aServerThatCannotBeMovedIsLeftAsItWas()
