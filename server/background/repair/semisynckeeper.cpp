@@ -97,8 +97,10 @@ Attempts::End SemiSyncKeeper::seeTo(const Server &master, const QStringList &bef
         return {kLookAgain};
     if (!isOwn)
         return note(kOught);
+    // lostSemiSync misses the restart of a new master that still has its source.
+    const Wall started = m_clock.wall() - std::chrono::seconds(master.instance.uptimeSeconds);
     if (newest.state == kWaits)
-        return note(master.observation.past.lostSemiSync ? kOught : kOff);
+        return note(master.observation.past.lostSemiSync || toMicroseconds(started) > newest.since ? kOught : kOff);
     if (semiSync.clients < std::max(1, semiSync.waitForReplicaCount))
         return {kAwaiting};
     const Status done = m_callbacks.switchOn(master.key());

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/replication/attaching.h"
 
+#include "model/analysis/receivererror.h"
 #include "model/gtid/divergence.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/changes/movemethods.h"
@@ -184,7 +185,11 @@ Status attachNow(ServerJob &job, Entrance to)
             BATON_CHECK(takePartInSemiSync(job));
         beginLog(job, to.state);
         const QString change = statements.takeLast();
-        return runSourceChange(job, statements, change);
+        Status changed = runSourceChange(job, statements, change);
+        // A power failure during an earlier attempt has left files that the server cannot read.
+        if (!changed.ok() && isRelayLogError(changed.error().native))
+            changed = runSourceChange(job, QStringList{wordsFor(job.instance).resetRelayLog()} + statements, change);
+        return changed;
     });
     return done.ok() ? job.look() : done;
 }

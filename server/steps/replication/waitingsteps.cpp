@@ -237,8 +237,10 @@ static Status resetRelayLogAndStart(ServerJob &job, const NewMaster &to)
     const Replication &link = job.instance.replication;
     const ReplicationWords words = changeWordsFor(job);
     const QString delay = to.delay.isEmpty() ? QString::number(link.sqlDelay) : to.delay;
+    // The damage has stopped its SQL thread, not a person.
+    const Threads starts = to.starts == Threads::Receiver ? Threads::Both : to.starts;
     return runSourceChange(job, {words.stopReplication(), words.resetRelayLog()},
-                           words.pointTo(to.master, link.usingGtid, delay), wordsFor(job.instance).start(to.starts));
+                           words.pointTo(to.master, link.usingGtid, delay), wordsFor(job.instance).start(starts));
 }
 
 static Status changeAndStart(ServerJob &job, const NewMaster &to)

@@ -151,6 +151,14 @@ class UnreadablePosition(policies.Managed):
         replica.fault("start")
         self.wait(lambda: servers.follows(replica, self.sb.master), 60, "n3 stays stopped")
 
+    def test_an_old_master_is_rejoined(self):
+        old = self.sb.node("n1")
+        self.sb.fault("n1", "kill9")
+        self.baton.wait_recovered("n1")
+        (old.data / "relay-log.info").write_text("")
+        old.fault("start")
+        self.assertNotEqual(self.settled(60).name, "n1")
+
     def test_a_replica_that_somebody_has_reset_stays_stopped(self):
         replica = self.sb.node("n3")
         replica.sql("STOP SLAVE; RESET SLAVE")

@@ -33,6 +33,7 @@ class TstSemiSyncKeeper : public QObject
             server.instance.semiSync.clients = clients;
             server.instance.semiSync.waitForReplicaCount = m_awaited;
             server.instance.readOnly = m_isClosed;
+            server.instance.uptimeSeconds = 86'400;
         });
         builder.replica(u"r1"_s);
         Cluster cluster = builder.cluster();

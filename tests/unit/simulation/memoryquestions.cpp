@@ -271,8 +271,8 @@ QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
         alone = alone.intersected(m_lost);
     QStringList wrong;
     // Baton compares a replica with its source, so it cannot tell while that is away.
-    const bool canTell =
-        !(seen.away + seen.hanging).contains(server.link.source.host) || !said.contains(u"FailingToConnect"_s);
+    const bool canTell = !(seen.away + seen.hanging).contains(server.link.source.host)
+        || !(said.contains(u"FailingToConnect"_s) || said.contains(u"lost-in-recovery"_s));
     if (!alone.isEmpty() && canTell && !isReported(host, alone))
         wrong << u"%1 are on %2 and not on its master %3, and Baton does not report; it says: %4"_s.arg(
             alone.toString(), host, seen.master, said);
