@@ -12,6 +12,7 @@
 #include "server/core/log.h"
 #include "server/recovery/failover.h"
 #include "server/steps/checks/freshlook.h"
+#include "server/store/tables/serverrecordtable.h"
 
 namespace baton {
 
@@ -239,6 +240,16 @@ ClusterPtr Recoverer::askedSince(const Server &failed, const ClusterPtr &cluster
     return now ? now : cluster;
 }
 
+/// The fleet shows a new record a moment after it is stored. A plan from before that would ignore the durability policy.
+static Status checkShowsRecord(PlanTable &plans, const Cluster &cluster, const InstanceKey &failed)
+{
+    const ServerPtr shown = cluster.find(failed);
+    if (shown && !shown->marks.record->durability && plans.recordOf(failed).valueOr({}).record.durability)
+        return Error{ErrorCode::Conflict,
+                     QStringLiteral("the durability policy of %1 has only just begun").arg(failed.toString())};
+    return Done{};
+}
+
 /// What would be done about a failure, and what that was planned on.
 struct Recoverer::Forecast {
     const Planner &planner;
@@ -306,6 +317,8 @@ RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &judged
                 {Gate::EvidenceLacking,
                  QStringLiteral("%1 was found to replicate from it, too").arg(more.join(u", ")),
                  {}}};
+    if (const Status shown = checkShowsRecord(m_parts.plans, *cluster, finding.key()); !shown.ok())
+        return {false, false, {Gate::EvidenceLacking, shown.error().message, {}}};
     Forecast known = forecast(*planner, finding, cluster, settings->policy, order);
     if (known.plan.ok() && order && !order->confirmed.isEmpty() && order->confirmed != known.plan->hash())
         return {false,
@@ -387,6 +400,7 @@ Result<Plan> Recoverer::planAgain(ServerJobs &jobs, const Finding &finding, Fore
     // After this, a plan that promotes no server does not check again whether the failure still stands.
     if (!known.planner.replacesMaster && !finding.facts.lastCheckValid)
         BATON_CHECK(stillStands(finding, admitted));
+    BATON_CHECK(checkShowsRecord(m_parts.plans, known.everybody, finding.key()));
     FailoverTerms &terms = known.terms;
     terms.lessons = lessons;
     lookElsewhere(m_parts.watch.fleet(), known.tree, finding.key(), terms);

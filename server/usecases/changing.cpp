@@ -528,6 +528,9 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     // Its downtime may have ended while it seemed to replicate.
     if (wasLost && execution.undone && !plan.moves.isEmpty())
         markLost(plan.order.server, policy, m_parts.nodeHost, m_parts.decisions, m_parts.clock.wall());
+    // The new master may be dead. Its failover can begin once this plan is closed, and must know which replicas have moved.
+    if (execution.successful && plan.successor.isValid() && !execution.errors.isEmpty())
+        m_parts.lookAgain(changedBy(plan));
     if (!execution.handedOver)
         close(uid, ended);
     record(end);

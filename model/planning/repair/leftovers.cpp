@@ -211,6 +211,16 @@ void addUnfinishedSteps(Repairs &repairs, const PlanEnd &end)
     }
 }
 
+/// A replica whose move could not be rolled back may be ahead of the old master by now, so the repair completes the move.
+void turnToNewMaster(PendingRepair &repair, const Plan &plan)
+{
+    if (repair.source != plan.oldMaster || !repair.interimSources.contains(plan.successor))
+        return;
+    repair.source = plan.successor;
+    repair.interimSources = {plan.oldMaster};
+    repair.isRollback = false;
+}
+
 /// A rejoin can fail after the server has got its new source, and then nothing else would start its replication. It is not detached
 /// again, because it may replicate and acknowledge already. The repair does nothing to a server without that source.
 void addUnfinishedRejoin(Repairs &repairs, const PlanEnd &end)
@@ -236,8 +246,11 @@ Repairs repairsAfter(const PlanEnd &end)
         if (const PendingRepair repair = repairOfRollback(end, server); repair != PendingRepair())
             repairs.insert(server, repair);
     }
-    if (end.isSuccessful && replacesMaster(end.plan))
+    if (end.isSuccessful && replacesMaster(end.plan)) {
+        for (PendingRepair &repair : repairs)
+            turnToNewMaster(repair, end.plan);
         addUnfinishedSteps(repairs, end);
+    }
     for (PendingRepair &repair : repairs) {
         repair.since = end.at;
         repair.master = masterAfter(end);
