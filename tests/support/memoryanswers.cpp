@@ -157,7 +157,10 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
                 {u"Replica_SQL_Running"_s, wordOf(link.applier)},
                 {u"Last_IO_Errno"_s, QString::number(link.receiverError)},
                 {u"Last_IO_Error"_s, inWordsOf(server, ioError)},
-                {u"Last_SQL_Errno"_s, link.applierError.isEmpty() || isApplied ? u"0"_s : u"1062"_s},
+                {u"Last_SQL_Errno"_s,
+                 link.isDamaged && link.showsDamage             ? u"13124"_s
+                     : link.applierError.isEmpty() || isApplied ? u"0"_s
+                                                                : u"1062"_s},
                 {u"Last_SQL_Error"_s, isApplied ? QString() : link.applierError},
                 {u"SQL_Delay"_s, QString::number(link.delay)},
                 {u"Until_Condition"_s, link.until < 0 ? u"None"_s : u"Source"_s},
@@ -393,6 +396,7 @@ Answer startOrStop(MemoryServer &server, const Neighbours &others, bool starts, 
 {
     if (starts && !server.link.exists())
         return refused(kNoSource, inWordsOf(server, u"The server is not configured as replica"_s));
+    server.link.showsDamage = server.link.isDamaged && !server.isMariaDb() && (starts || server.link.showsDamage);
     if (starts && server.link.isDamaged)
         return refused(kDamagedRelayLog, u"Could not initialize master info structure"_s);
     const bool receiver = thread.toUpper() != u"SQL_THREAD";

@@ -34,6 +34,8 @@ std::optional<QStringList> wantedOf(const MemoryServer &source, const MemoryServ
         for (auto one = source.log.crbegin(); one != source.log.crend() && wanted.size() < missing; ++one) {
             if (!has.contains(setOf(*one)))
                 wanted.prepend(*one);
+            else if (replica.isMariaDb()) // it goes on after its position, whatever it lacks before that
+                break;
         }
         return wanted;
     }

@@ -57,7 +57,7 @@ qsizetype countMissing(const MemoryServer &source, const GtidSet &among)
 qsizetype passedIn(const MemoryServer &source, const GtidSet &has, const MemoryServer &replica)
 {
     const QStringList &log = source.log;
-    if (!replica.isMariaDb() || !replica.link.usesGtid)
+    if (!replica.isMariaDb())
         return log.size() - countMissing(source, has);
     return log.crend()
         - std::find_if(log.crbegin(), log.crend(), [&](const QString &one) { return has.contains(setOf(one)); });

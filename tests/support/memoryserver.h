@@ -53,6 +53,7 @@ struct MemoryServer {
         bool isInHandshake = false; ///< a MariaDB then reports that it has logged in
         Mono connectsAt = kNever;   ///< the end of its pause after a failed attempt, or of its handshake
         bool isDamaged = false;     ///< its relay log cannot be opened until RESET REPLICA
+        bool showsDamage = false;   ///< a MySQL, once a START has failed because of that
         bool hasPositions = true;   ///< not from a change of its source until it has connected
         qint64 dumpThread = 0;      ///< its session on the source
         SteadyTime connectedAt{};

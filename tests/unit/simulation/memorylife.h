@@ -214,6 +214,7 @@ private:
     QStringList complaintsAbout(const QString &host, const Seen &seen);
     bool mayStandAside(QString host, const Seen &seen) const;
     QString told(const QString &host);
+    QString problemsAbout(const QString &host) const;
     bool isReported(const QString &host, const GtidSet &errant);
     void excuseWritesInPromotions();
     // The laws of the verdict (memoryverdicts.cpp).

@@ -268,14 +268,14 @@ QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
     const QString said = told(host);
     GtidSet alone = seen.alone(host).subtracted(m_told);
     if (!seen.follows(host)) // it is told that it does not, and which acknowledged ones went with it
-        alone = alone.intersected(m_lost);
+        alone = alone.intersected(m_lost).subtracted(seen.servers.at(seen.master).executed);
     QStringList wrong;
     // Baton compares a replica with its source, so it cannot tell while that is away.
     const bool canTell = !(seen.away + seen.hanging).contains(server.link.source.host)
         || !(said.contains(u"FailingToConnect"_s) || said.contains(u"lost-in-recovery"_s));
     if (!alone.isEmpty() && canTell && !isReported(host, alone))
         wrong << u"%1 are on %2 and not on its master %3, and Baton does not report; it says: %4"_s.arg(
-            alone.toString(), host, seen.master, said);
+            alone.toString(), host, seen.master, said + problemsAbout(host));
     if (seen.follows(host)) {
         if (const GtidSet missing = m_acknowledged.intersected(m_applied).subtracted(server.executed);
             !missing.isEmpty())
@@ -333,7 +333,17 @@ QString MemoryLife::told(const QString &host)
     return said.join(u"; "_s);
 }
 
-/// Whether Baton names these GTIDs: as the server's errant ones, or in the record of its return. After a restore it only says that the
+QString MemoryLife::problemsAbout(const QString &host) const
+{
+    QString text;
+    for (const ClusterProblem &problem : problemsOfCluster()) {
+        if (problem.servers.contains(InstanceKey{host, 3306}))
+            text += u" (%1) %2"_s.arg(problem.what.code, toText(problem.what));
+    }
+    return text;
+}
+
+/// Whether Baton names these GTIDs: as the server's errant ones, in a problem, or in the record of its return. After a restore it only says that the
 /// server is unverified.
 bool MemoryLife::isReported(const QString &host, const GtidSet &errant)
 {
@@ -342,9 +352,11 @@ bool MemoryLife::isReported(const QString &host, const GtidSet &errant)
         return server != nullptr;
     const QString returns =
         u"select group_concat(message, ' ') from topology_recovery_steps where message like '%%1:3306 is back%'"_s;
-    const QString text = server->instance.gtidErrant + u' ' + m_service->store.value(returns.arg(host));
+    const QString text =
+        server->instance.gtidErrant + u' ' + m_service->store.value(returns.arg(host)) + problemsAbout(host);
     if (server->instance.version.isMariaDb()) // a position has only the newest one
-        return text.contains(toMariaDb(newestOf(errant)));
+        return text.contains(toMariaDb(newestOf(errant)))
+            || problemsAbout(host).contains(toMariaDb(m_world.servers.state(host).lastLogged()));
     static const QRegularExpression kGtids(uR"([0-9a-f-]{36}(:\d+(-\d+)?)+)"_s);
     GtidSet named;
     for (const QRegularExpressionMatch &match : kGtids.globalMatch(text))
