@@ -341,6 +341,21 @@ std::optional<Received> receivedByGtid(const Server &replica, const QList<Server
     return std::nullopt;
 }
 
+bool isRelayLogElsewhere(const FleetSnapshot &fleet, const InstanceKey &master, const InstanceKey &replica)
+{
+    const ServerPtr source = fleet.find(master);
+    const ServerPtr own = fleet.find(replica);
+    if (!source || !own || !source->observation.valid() || goneFrom(source->instance, own->instance) > 0)
+        return false;
+    const QList<ServerPtr> replicas = fleet.replicasOf(master);
+    QList<ServerPtr> others = replicas;
+    others.removeIf([&own](const ServerPtr &one) { return one == own || !one->instance.semiSync.replicaEnabled; });
+    const Received needed = receivedBy(*own, replicas, source.get());
+    return others.isEmpty() || std::ranges::any_of(others, [&](const ServerPtr &one) {
+               return one->observation.valid() && countMissing(receivedBy(*one, replicas, source.get()), needed) == 0;
+           });
+}
+
 QString serverNames(const QList<InstanceKey> &keys)
 {
     QStringList names;

@@ -63,4 +63,8 @@ std::optional<Received> receivedByGtid(const Server &replica, const QList<Server
 /// `db2:3306, db3:3306`
 QString serverNames(const QList<InstanceKey> &keys);
 
+/// Whether a replica that has stopped receiving may discard its relay log: the master can send it again, and another replica that
+/// acknowledges has received as much, if there is one.
+bool isRelayLogElsewhere(const FleetSnapshot &fleet, const InstanceKey &master, const InstanceKey &replica);
+
 } // namespace baton

@@ -585,21 +585,6 @@ QList<ServerPtr> acknowledgersOfReplaced(const Cluster &cluster, const Server &m
     return replicas;
 }
 
-bool isRelayLogElsewhere(const FleetSnapshot &fleet, const InstanceKey &master, const InstanceKey &replica)
-{
-    const ServerPtr source = fleet.find(master);
-    const ServerPtr own = fleet.find(replica);
-    if (!source || !own || !source->observation.valid() || goneFrom(source->instance, own->instance) > 0)
-        return false;
-    const QList<ServerPtr> replicas = fleet.replicasOf(master);
-    QList<ServerPtr> others = replicas;
-    others.removeIf([&own](const ServerPtr &one) { return one == own || !one->instance.semiSync.replicaEnabled; });
-    const Received needed = receivedBy(*own, replicas, source.get());
-    return others.isEmpty() || std::ranges::any_of(others, [&](const ServerPtr &one) {
-               return one->observation.valid() && countMissing(receivedBy(*one, replicas, source.get()), needed) == 0;
-           });
-}
-
 AckReplica confirmedEntry(const Instance &replica)
 {
     return {replica.serverId, replica.uptimeSeconds >= kShortestRunSeconds ? replica.startedAt : 0};

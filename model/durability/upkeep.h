@@ -75,10 +75,6 @@ std::optional<DurabilityRecord> withDiscardedRelayLogs(const Cluster &cluster, c
 /// The replicas that can acknowledge for a replaced master which is not known to be read-only. They were down during its failover.
 QList<ServerPtr> acknowledgersOfReplaced(const Cluster &cluster, const Server &master);
 
-/// Whether a replica that has stopped receiving may discard its relay log: the master can send it again, and another replica that
-/// acknowledges has received as much, if there is one.
-bool isRelayLogElsewhere(const FleetSnapshot &fleet, const InstanceKey &master, const InstanceKey &replica);
-
 /// The entry for a replica that has not acknowledged anything yet, or whose earlier acknowledgements are accounted for.
 AckReplica confirmedEntry(const Instance &replica);
 

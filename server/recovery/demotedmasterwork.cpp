@@ -109,6 +109,18 @@ bool Recoverer::isHarmless(const Server &demoted) const
     return !isFenced(demoted.marks) && (isLostReplica || wasPromotedLast(demoted.key()));
 }
 
+/// Whether an operator made it read-only with set-read-only, and it has taken no writes since.
+bool Recoverer::isMeantToBeClosed(const ServerPtr &master) const
+{
+    const std::optional<Wall> closed =
+        master ? m_parts.plans.closedByHand(master->key()).valueOr(std::nullopt) : std::nullopt;
+    if (!closed)
+        return false;
+    constexpr Duration kNoticed = 1min;
+    const Mono seen = master->observation.closing.seen;
+    return seen == kNever || m_parts.clock.wall() - (m_parts.clock.now() - seen) < *closed + kNoticed;
+}
+
 bool Recoverer::isPromotionInDoubt(const InstanceKey &server) const
 {
     return m_parts.plans.isPromotionInDoubt(server).valueOr(false);

@@ -12,7 +12,6 @@
 #include "server/core/log.h"
 #include "server/recovery/failover.h"
 #include "server/steps/checks/freshlook.h"
-#include "server/store/tables/serverrecordtable.h"
 
 namespace baton {
 
@@ -240,16 +239,6 @@ ClusterPtr Recoverer::askedSince(const Server &failed, const ClusterPtr &cluster
     return now ? now : cluster;
 }
 
-/// The fleet shows a new record a moment after it is stored. A plan from before that would ignore the durability policy.
-static Status checkShowsRecord(PlanTable &plans, const Cluster &cluster, const InstanceKey &failed)
-{
-    const ServerPtr shown = cluster.find(failed);
-    if (shown && !shown->marks.record->durability && plans.recordOf(failed).valueOr({}).record.durability)
-        return Error{ErrorCode::Conflict,
-                     QStringLiteral("the durability policy of %1 has only just begun").arg(failed.toString())};
-    return Done{};
-}
-
 /// What would be done about a failure, and what that was planned on.
 struct Recoverer::Forecast {
     const Planner &planner;
@@ -416,18 +405,6 @@ void Recoverer::connectAhead(const QList<ServerPtr> &replicas)
         if (replica->observation.valid())
             m_parts.pool.post([jobs = serverJobs(), key = replica->key()] { jobs->connectAhead(key); });
     }
-}
-
-/// Whether an operator made it read-only with set-read-only, and it has taken no writes since.
-bool Recoverer::isMeantToBeClosed(const ServerPtr &master) const
-{
-    const std::optional<Wall> closed =
-        master ? m_parts.plans.closedByHand(master->key()).valueOr(std::nullopt) : std::nullopt;
-    if (!closed)
-        return false;
-    constexpr Duration kNoticed = 1min;
-    const Mono seen = master->observation.closing.seen;
-    return seen == kNever || m_parts.clock.wall() - (m_parts.clock.now() - seen) < *closed + kNoticed;
 }
 
 /// Keeps a master that lives, and cannot write just now, from taking writes while it is replaced.

@@ -133,6 +133,7 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
     const GtidSet received = server.executed.united(link.retrieved);
     const bool isApplied = link.relayLog.isEmpty();
     const bool applies = link.applier != Thread::Stopped;
+    const QString sqlError = link.applierError.isEmpty() || isApplied ? u"0"_s : u"1062"_s;
     const bool isPreparing = server.isMariaDb() && link.receiver == Thread::Connecting && link.isInHandshake;
     // MySQL's coordinator has read all when one of its workers has the last transaction in hand.
     const bool isRead = isApplied || (!server.isMariaDb() && link.relayLog.size() == 1 && link.delay == 0);
@@ -157,10 +158,7 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
                 {u"Replica_SQL_Running"_s, wordOf(link.applier)},
                 {u"Last_IO_Errno"_s, QString::number(link.receiverError)},
                 {u"Last_IO_Error"_s, inWordsOf(server, ioError)},
-                {u"Last_SQL_Errno"_s,
-                 link.isDamaged && link.showsDamage             ? u"13124"_s
-                     : link.applierError.isEmpty() || isApplied ? u"0"_s
-                                                                : u"1062"_s},
+                {u"Last_SQL_Errno"_s, link.isDamaged && link.showsDamage ? u"13124"_s : sqlError},
                 {u"Last_SQL_Error"_s, isApplied ? QString() : link.applierError},
                 {u"SQL_Delay"_s, QString::number(link.delay)},
                 {u"Until_Condition"_s, link.until < 0 ? u"None"_s : u"Source"_s},

@@ -10,7 +10,6 @@
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
 #include "server/plans/repairrecords.h"
-#include "server/steps/checks/freshlook.h"
 #include "server/steps/replication/stopping.h"
 #include "server/steps/replication/tending.h"
 #include "server/steps/replication/waitingsteps.h"
@@ -546,8 +545,10 @@ Status DurabilityKeeper::changeReplica(Round &round, const DurabilityStep &step)
         return changeSemiSync(job, change).status;
     };
     Status done = withLock(round.jobs, step.replica, work);
-    if (done.ok() && *isStopped)
-        return startWithoutRelayLog(round, step.replica);
+    if (done.ok() && *isStopped
+        && awaitRelayLogElsewhere(round.jobs, *m_parts.watch.fleet(), round.master, step.replica))
+        return withLock(round.jobs, step.replica,
+                        [](ServerJob &job) { return job.link.execute(wordsFor(job.instance).startReceiver()); });
     if (done.ok() || done.error().code == ErrorCode::Conflict || done.error().code == ErrorCode::Storage)
         return done;
     // The request may have ended between its STOP and its START.
@@ -563,29 +564,6 @@ Status DurabilityKeeper::changeReplica(Round &round, const DurabilityStep &step)
     const std::lock_guard lock(m_mutex);
     m_histories[round.master].tried.insert(step.replica, m_parts.clock.now());
     return done;
-}
-
-/// Starts the IO thread of a MariaDB whose SQL thread is stopped. That discards its relay log, so it has to be elsewhere too.
-Status DurabilityKeeper::startWithoutRelayLog(Round &round, const InstanceKey &replica)
-{
-    const auto isElsewhere = [&] {
-        FleetSnapshot fleet = *m_parts.watch.fleet();
-        QList<InstanceKey> keys;
-        for (const ServerPtr &one : fleet.replicasOf(round.master))
-            keys << one->key();
-        QSet<InstanceKey> asked;
-        lookAt(round.jobs, keys, fleet, asked);
-        return isRelayLogElsewhere(fleet, round.master, replica);
-    };
-    for (const Deadline deadline{m_parts.clock.now() + 1s}; !isElsewhere(); std::this_thread::sleep_for(100ms)) {
-        if (deadline.passed(m_parts.clock.now())) {
-            logWarning(u"The IO thread of %1 stays stopped, because a start would discard its relay log, which may be "
-                       "the only copy."_s.arg(replica.toString()));
-            return Done{};
-        }
-    }
-    return withLock(round.jobs, replica,
-                    [](ServerJob &job) { return job.link.execute(wordsFor(job.instance).startReceiver()); });
 }
 
 /// Former masters have kept the policy's timeout, so they get the former settings too.

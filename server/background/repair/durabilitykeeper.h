@@ -65,7 +65,6 @@ private:
     Status carryOut(Round &round, const DurabilityStep &step, const Cluster &cluster);
     Status store(const StoredRecord &before, std::optional<DurabilityRecord> record);
     Status changeReplica(Round &round, const DurabilityStep &step);
-    Status startWithoutRelayLog(Round &round, const InstanceKey &replica);
     Status restore(Round &round, const Cluster &cluster);
     Status tidyRecord(const InstanceKey &key);
     void watchReplicasOfReplaced(const Cluster &cluster, const Server &master);

@@ -2,6 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/durabilityservers.h"
 
+#include "model/durability/lastcommit.h"
+#include "server/core/log.h"
+#include "server/steps/checks/freshlook.h"
+
+#include <thread>
+
 namespace baton {
 
 QList<ServerPtr> reachableReplicas(const Cluster &cluster, const InstanceKey &master)
@@ -26,6 +32,26 @@ bool hasLeftoverRecord(const Server &server)
     const Instance &instance = server.instance;
     return server.marks.record->durability && server.observation.valid() && instance.readOnly
         && instance.replication.master.isValid() && !server.isCoMaster;
+}
+
+bool awaitRelayLogElsewhere(ServerJobs &jobs, FleetSnapshot fleet, const InstanceKey &master,
+                            const InstanceKey &replica)
+{
+    QList<InstanceKey> keys;
+    for (const ServerPtr &one : fleet.replicasOf(master))
+        keys << one->key();
+    for (const Deadline deadline{jobs.clock().now() + 1s}; !deadline.passed(jobs.clock().now());) {
+        QSet<InstanceKey> asked;
+        lookAt(jobs, keys, fleet, asked);
+        if (isRelayLogElsewhere(fleet, master, replica))
+            return true;
+        std::this_thread::sleep_for(100ms);
+    }
+    logWarning(
+        QStringLiteral("The IO thread of %1 stays stopped, because a start would discard its relay log, which may "
+                       "be the only copy.")
+            .arg(replica.toString()));
+    return false;
 }
 
 } // namespace baton

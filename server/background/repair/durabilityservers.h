@@ -4,6 +4,7 @@
 
 #include "model/durability/serverrecord.h"
 #include "model/topology/fleet.h"
+#include "server/steps/serverjobs.h"
 
 namespace baton {
 
@@ -16,5 +17,10 @@ QList<InstanceKey> replicasToAsk(const Cluster &cluster, const InstanceKey &mast
 
 /// Whether it is a former master, or a candidate that was not promoted, with a record that it no longer needs.
 bool hasLeftoverRecord(const Server &server);
+
+/// For a MariaDB whose threads are both stopped, so that a start would discard its relay log. Asks the servers for up to a second whether
+/// those transactions are elsewhere too, and warns if not.
+bool awaitRelayLogElsewhere(ServerJobs &jobs, FleetSnapshot fleet, const InstanceKey &master,
+                            const InstanceKey &replica);
 
 } // namespace baton

@@ -137,7 +137,7 @@ class ReplicaLosesPower(OnDisks):
 
 
 class UnreadablePosition(policies.Managed):
-    """The files of a MariaDB that has lost power soon after it was repointed: relay-log.info is empty, and master.info names no binary log."""
+    """A MariaDB has lost power soon after it was repointed: relay-log.info is empty, and master.info names no binary log."""
 
     flavors = ("mariadb", "mariadb118")
 
