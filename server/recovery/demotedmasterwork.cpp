@@ -12,6 +12,7 @@
 #include "server/mysql/dialect.h"
 #include "server/mysql/logs/errantlogs.h"
 #include "server/mysql/servererror.h"
+#include "server/plans/durabilityrecords.h"
 #include "server/plans/repairrecords.h"
 #include "server/recovery/recoverer.h"
 #include "server/recovery/recoveryrecord.h"
@@ -322,9 +323,14 @@ void Recoverer::reopen(const InstanceKey &key) const
         if (!replica->observation.valid() && !replica->marks.downtime)
             peers << Peer{replica->key(), !replica->instance.readOnly, true};
     }
-    const auto done =
-        jobs.with<Done>(key, kBudget, [gate = WriteGate(jobs, key, peers)](ServerJob &job) -> Result<Done> {
+    // It may have restarted, with semi-sync off.
+    const ServerPtr known = cluster ? cluster->find(key) : nullptr;
+    const bool needsSemiSync = known && durabilityOf(*known)
+        && DurabilityRecords{m_parts.plans, m_parts.decisions, m_parts.clock, m_parts.nodeHost}.needsSemiSync(key);
+    const auto done = jobs.with<Done>(
+        key, kBudget, [gate = WriteGate(jobs, key, peers), needsSemiSync](ServerJob &job) -> Result<Done> {
             BATON_CHECK(job.lookWithLock());
+            job.needsSemiSync = needsSemiSync;
             BATON_CHECK(gate.makeWritable(job));
             if (const Status events = resumeEvents(job); !events.ok())
                 logWarning(QStringLiteral("A scheduled event of %1 stays off: %2")
