@@ -200,7 +200,7 @@ void addUnfinishedSteps(Repairs &repairs, const PlanEnd &end)
             }
             if (isDoneIn(end, step) || end.left.contains(step.target))
                 continue;
-            // Under a policy, DurabilityKeeper makes it writable.
+            // Under a policy, the recovery of a read-only master does that.
             if (step.kind == StepKind::SetWriteable && step.target == plan.successor && plan.masterChange.isEmpty())
                 repairs[step.target].isWritable = true;
             else if (step.kind == StepKind::ResetReplication && step.target == plan.successor)

@@ -547,7 +547,7 @@ Status DurabilityKeeper::changeReplica(Round &round, const DurabilityStep &step)
     Status done = withLock(round.jobs, step.replica, work);
     if (done.ok() && *isStopped
         && awaitRelayLogElsewhere(round.jobs, *m_parts.watch.fleet(), round.master, step.replica))
-        return withLock(round.jobs, step.replica,
+        done = withLock(round.jobs, step.replica,
                         [](ServerJob &job) { return job.link.execute(wordsFor(job.instance).startReceiver()); });
     if (done.ok() || done.error().code == ErrorCode::Conflict || done.error().code == ErrorCode::Storage)
         return done;

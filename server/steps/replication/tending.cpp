@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/replication/tending.h"
 
+#include "model/analysis/receivererror.h"
 #include "model/gtid/gtidset.h"
 #include "model/gtid/mariadbgtid.h"
 #include "model/gtid/transactions.h"
@@ -250,6 +251,10 @@ StepOutcome changeSemiSync(ServerJob &job, const QString &what)
     const QString set = ofMaster ? ReplicationWords::setSemiSyncMaster(semiSync.sourceWords, on)
                                  : ReplicationWords::setSemiSyncReplica(semiSync.sourceWords, on);
     const ReplicationWords words = wordsFor(job.instance);
+    // The start would delete a damaged relay log. Its repair does that, if the source can send it again.
+    if (receives && !on && forgetsOnRestart(job.instance) && isRelayLogError(job.instance.replication.lastSqlErrno))
+        return ended(runAll(job, {set, words.stopReceiver()}),
+                     text + QStringLiteral("; its IO thread stays stopped, because its relay log is damaged"));
     // One request, so that the server starts the thread again even if Baton dies.
     const Status done =
         job.link.execute(receives ? QStringList{set, words.stopReceiver(), words.startReceiver()}.join(u"; ") : set);
