@@ -16,8 +16,6 @@ baton_add_library(baton_model
     topology/groups.cpp
     topology/identity.cpp
     topology/lastseen.cpp
-    topology/lineage.cpp
-    topology/otherwriters.cpp
     topology/instance.cpp
     topology/instancekey.cpp
     gtid/mariadbgtid.cpp
@@ -92,6 +90,11 @@ baton_add_library(baton_model
     durability/runningplans.cpp
     durability/serverrecord.cpp
     durability/upkeep.cpp
+    membership/clusterrecord.cpp
+    membership/currentmaster.cpp
+    membership/memberidentity.cpp
+    membership/recordupdates.cpp
+    membership/relatives.cpp
     analysis/admission.cpp
     readiness/clusterstatement.cpp
     analysis/isolation.cpp
@@ -174,11 +177,11 @@ baton_joined(baton_assessment assessment
     assessment/explainedrepairs.cpp
     assessment/explaining.cpp
     assessment/findingrules.cpp
+    assessment/masterrules.cpp
     assessment/planrules.cpp
     assessment/preview.cpp
     assessment/replicationtrouble.cpp
     assessment/serverrules.cpp
-    assessment/strayservers.cpp
     assessment/wording.cpp)
 baton_joined(baton_drains drains
   SOURCES

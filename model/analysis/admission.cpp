@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/admission.h"
 
-#include "model/planning/changes/rejoining.h"
+#include "model/membership/currentmaster.h"
+#include "model/membership/memberidentity.h"
 
 namespace baton {
 
@@ -11,22 +12,23 @@ const QList<AdmissionRow> &admissionTable()
     using enum Blocker;
     constexpr Blockers kNode = ShadowMode | NotLeader | NoBackend;
     constexpr Blockers kOperator = GlobalSwitch | Pause | Downtime | Maintenance;
+    constexpr Blockers kRecord = MasterInDoubt | Stranger;
     static const QList<AdmissionRow> rows{
-        {AutoAction::Recovery, u"recovery", kNode | kOperator | LostInRecovery | Brake},
-        {AutoAction::Fencing, u"fencing", ShadowMode | NotLeader},
+        {AutoAction::Recovery, u"recovery", kNode | kOperator | LostInRecovery | Brake | kRecord},
+        {AutoAction::Fencing, u"fencing", ShadowMode | NotLeader | Stranger},
         // A node that is cut off neither leads nor learns that the majority has released the brake.
         {AutoAction::IsolationFencing, u"fencing on isolation", ShadowMode | kOperator | LostInRecovery},
-        {AutoAction::IsolationUnfencing, u"unfencing after isolation", kNode | Maintenance},
-        {AutoAction::Rejoin, u"rejoin", kNode | kOperator},
-        {AutoAction::Rebuild, u"rebuild", kNode | kOperator},
-        {AutoAction::Repair, u"repair", kNode | kOperator},
-        {AutoAction::IoThreadRestart, u"IO thread restart", kNode | Maintenance},
-        {AutoAction::SemiSyncRepair, u"semi-sync repair", kNode | Maintenance | LostInRecovery},
-        {AutoAction::LoopRepair, u"replication loop repair", kNode | kOperator | LostInRecovery},
+        {AutoAction::IsolationUnfencing, u"unfencing after isolation", kNode | Maintenance | kRecord},
+        {AutoAction::Rejoin, u"rejoin", kNode | kOperator | kRecord},
+        {AutoAction::Rebuild, u"rebuild", kNode | kOperator | kRecord},
+        {AutoAction::Repair, u"repair", kNode | kOperator | kRecord},
+        {AutoAction::IoThreadRestart, u"IO thread restart", kNode | Maintenance | kRecord},
+        {AutoAction::SemiSyncRepair, u"semi-sync repair", kNode | Maintenance | LostInRecovery | kRecord},
+        {AutoAction::LoopRepair, u"replication loop repair", kNode | kOperator | LostInRecovery | kRecord},
         {AutoAction::SourceListRemoval, u"source list removal", kNode | GlobalSwitch | Maintenance},
-        {AutoAction::EventMove, u"moving events", kNode | LostInRecovery},
-        {AutoAction::PseudoGtid, u"Pseudo-GTID", kNode | LostInRecovery},
-        {AutoAction::TestWrite, u"test write", kNode | LostInRecovery},
+        {AutoAction::EventMove, u"moving events", kNode | LostInRecovery | kRecord},
+        {AutoAction::PseudoGtid, u"Pseudo-GTID", kNode | LostInRecovery | Stranger},
+        {AutoAction::TestWrite, u"test write", kNode | LostInRecovery | Stranger},
         {AutoAction::Publishing, u"publishing", ShadowMode | NotLeader},
         {AutoAction::TrafficRelease, u"releasing held traffic", ShadowMode},
         {AutoAction::Job, u"jobs", kNode},
@@ -49,6 +51,8 @@ const QList<BlockerRow> &blockerTable()
         {Blocker::NotLeader, u"not the leader",
          u"ask the leader; if there is none, start a service and check its backend"},
         {Blocker::NoBackend, u"no backend", u"restore the backend database"},
+        {Blocker::MasterInDoubt, u"master in doubt", u"set-writeable for the master"},
+        {Blocker::Stranger, u"other data", u"rebuild or forget"},
     };
     return rows;
 }
@@ -69,18 +73,6 @@ Blockers blockersAt(const NodeCondition &node)
         .setFlag(Blocker::NoBackend, !node.backendAvailable);
 }
 
-/// The cluster of the new master, if a failover has left this one behind; otherwise null.
-static ClusterPtr clusterThatTookOver(const FleetSnapshot &fleet, const Cluster &cluster, const Server &server)
-{
-    const ServerPtr root = cluster.master();
-    // successorOf() reads all clusters, so it is not asked for the ordinary ones.
-    if (!root
-        || (cluster.successorCluster.isEmpty() && !isLostInRecovery(root->marks) && !isLostInRecovery(server.marks)))
-        return nullptr;
-    const ServerPtr successor = successorOf(fleet, root->key());
-    return successor ? fleet.clusterOf(successor->key()) : nullptr;
-}
-
 Blockers blockersAt(const NodeCondition &node, const FleetSnapshot &fleet, const InstanceKey &key)
 {
     Blockers present = blockersAt(node);
@@ -89,8 +81,9 @@ Blockers blockersAt(const NodeCondition &node, const FleetSnapshot &fleet, const
     if (!cluster)
         return present;
     const Marks &marks = server->marks;
-    const ClusterPtr successor = clusterThatTookOver(fleet, *cluster, *server);
-    return present.setFlag(Blocker::Pause, cluster->failoverPause() || (successor && successor->failoverPause()))
+    return present.setFlag(Blocker::Pause, cluster->failoverPause().has_value())
+        .setFlag(Blocker::MasterInDoubt, !currentMaster(*cluster).isSettled())
+        .setFlag(Blocker::Stranger, isStranger(*cluster, *server))
         .setFlag(Blocker::Brake, node.brake.holds(cluster->name, cluster->formerNames))
         .setFlag(Blocker::Downtime, hasOwnDowntime(marks))
         .setFlag(Blocker::LostInRecovery, isLostInRecovery(marks))

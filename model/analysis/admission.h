@@ -43,6 +43,8 @@ enum class Blocker {
     ShadowMode = 1 << 6,
     NotLeader = 1 << 7,
     NoBackend = 1 << 8,
+    MasterInDoubt = 1 << 9, ///< see CurrentMaster::isSettled()
+    Stranger = 1 << 10,
 };
 using Blockers = QFlags<Blocker>;
 
@@ -75,7 +77,7 @@ struct NodeCondition {
 
 /// The blockers that are present for all servers.
 Blockers blockersAt(const NodeCondition &node);
-/// The blockers that are present for one server. A pause also covers the servers that a failover of its cluster has left behind.
+/// The blockers that are present for one server. A pause also covers the members outside the tree of the master.
 Blockers blockersAt(const NodeCondition &node, const FleetSnapshot &fleet, const InstanceKey &key);
 
 } // namespace baton

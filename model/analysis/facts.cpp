@@ -7,11 +7,12 @@
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
 #include "model/gtid/transactions.h"
+#include "model/membership/memberidentity.h"
+#include "model/membership/relatives.h"
 #include "model/planning/failover/restartingreplicas.h"
 #include "model/topology/drainedservers.h"
 #include "model/topology/fedmasters.h"
 #include "model/topology/fleetquestions.h"
-#include "model/topology/lineage.h"
 #include "model/topology/multisource.h"
 #include "model/topology/restoredservers.h"
 
@@ -59,9 +60,9 @@ bool isLockedReplica(const Instance &instance, const Policy &policy)
 }
 
 /// Whether a recovery replaced it and it does not replicate: no other server gets what is written on it.
-bool isReplaced(const Server &server)
+bool isReplaced(const Cluster &cluster, const Server &server)
 {
-    return isLostInRecovery(server.marks) && !server.instance.isReplica();
+    return isLostInRecovery(server.marks) && !server.instance.isReplica() && !isStranger(cluster, server);
 }
 
 /// The nearest master above it that takes writes and answers; invalid for none. Each of two co-masters is above the other.
@@ -78,25 +79,21 @@ InstanceKey writerAbove(const Cluster &cluster, const Server &server)
 
 /// Whether a master took writes until it was restarted, and is read-only since. A server without replicas does not count: it may have a
 /// successor that Baton does not know.
-bool isClosedByRestart(const Server &server, bool hasReplicas)
+bool isClosedByRestart(const Cluster &cluster, const Server &server, bool hasReplicas)
 {
-    return server.observation.closing.byRestart && hasReplicas && !isReplaced(server) && !isFenced(server.marks);
+    return server.observation.closing.byRestart && hasReplicas && !isReplaced(cluster, server)
+        && !isFenced(server.marks);
 }
 
 InstanceKey otherMasterOf(const Cluster &cluster, const Server &server)
 {
-    for (const OtherMaster &other : cluster.otherMasters) {
-        if (other.isWritable && (!other.isNamedApart || isUnverified(server.marks)) && server.depth == 0
-            && isWritableMaster(server))
-            return other.key;
-    }
-    return {};
+    return server.depth == 0 && isWritableMaster(server) ? cluster.otherMasters.value(0) : InstanceKey();
 }
 
 bool hasReplacedSource(const Cluster &cluster, const Server &server)
 {
     const ServerPtr source = server.depth == 1 ? cluster.find(server.instance.replication.master) : nullptr;
-    return source && source->observation.valid() && isReplaced(*source);
+    return source && source->observation.valid() && isReplaced(cluster, *source);
 }
 
 void takeGroupFacts(const Instance &instance, Facts &facts)
@@ -116,7 +113,7 @@ void takeGroupFacts(const Instance &instance, Facts &facts)
 bool isSecondWriter(const Cluster &cluster, const Server &server)
 {
     return server.observation.valid() && !server.instance.readOnly
-        && (isReplaced(server) || hasHandedOver(cluster, server) || writerAbove(cluster, server).isValid()
+        && (isReplaced(cluster, server) || hasHandedOver(cluster, server) || writerAbove(cluster, server).isValid()
             || otherMasterOf(cluster, server).isValid());
 }
 
@@ -148,7 +145,8 @@ QString aliasHolder(const Cluster &cluster, const Server &server)
 /// of its cluster is meant to take writes.
 bool nobodyWrites(const Cluster &cluster, const Server &server)
 {
-    return (isMaster(cluster, server) || server.isCoMaster) && !isReplaced(server) && !server.instance.belongsToGroup()
+    return (isMaster(cluster, server) || server.isCoMaster) && !isReplaced(cluster, server)
+        && !server.instance.belongsToGroup()
         && std::all_of(cluster.servers.cbegin(), cluster.servers.cend(),
                        [](const ServerPtr &one) { return one->instance.readOnly || one->instance.isBinlogServer(); });
 }
@@ -180,7 +178,8 @@ void takeOwnFacts(const Cluster &cluster, const Server &server, const ClusterFac
     facts.isClusterMaster = facts.key.toString() == cluster.name;
     facts.isBinlogServer = instance.isBinlogServer();
     facts.isReadOnly = instance.readOnly;
-    facts.isReplaced = isReplaced(server) || (isUnverified(server.marks) && otherMasterOf(cluster, server).isValid());
+    facts.isReplaced =
+        isReplaced(cluster, server) || (isUnverified(server.marks) && otherMasterOf(cluster, server).isValid());
     facts.hasHandedOver = hasHandedOver(cluster, server);
     facts.writtenSince = writtenSince(cluster, server);
     facts.nobodyWrites = instance.readOnly && nobodyWrites(cluster, server);
@@ -343,7 +342,7 @@ Facts countFacts(const Cluster &cluster, const Server &server, const ClusterFact
         facts.awaitedReplica = last.awaited;
     }
     takeDurabilityFacts(server, facts);
-    facts.wasRestarted = isClosedByRestart(server, !replicas.isEmpty()) || facts.wasRestartedUnderPolicy;
+    facts.wasRestarted = isClosedByRestart(cluster, server, !replicas.isEmpty()) || facts.wasRestartedUnderPolicy;
     for (const ServerPtr &replica : replicas) {
         countReplica(*replica, policy, facts);
         if (const QString lacks = passedOver(replica->instance, server.instance);

@@ -114,6 +114,7 @@ void catchUp(Instance &replica, const Instance &master)
     replica.gtidExecuted = replica.replication.retrievedGtid = master.gtidExecuted;
     replica.gtidBinlogPos = master.gtidBinlogPos;
     replica.gtidBinlogState = master.gtidBinlogState;
+    replica.gtidInherited = master.gtidInherited;
     if (replica.gtidReplicaPos)
         replica.gtidReplicaPos = master.gtidExecuted;
 }
@@ -227,7 +228,9 @@ FleetSnapshot fleetAfter(const Plan &plan, const Cluster &cluster, const FleetSn
     for (const ServerPtr &server : std::as_const(tree.servers))
         after.servers.insert(server->key(), server);
     tree.servers.removeIf([&tree](const ServerPtr &one) { return one->clusterName != tree.name; });
-    tree.otherMasters.removeIf([&tree](const OtherMaster &other) { return tree.find(other.key) != nullptr; });
+    tree.otherMasters.removeIf([&tree](const InstanceKey &other) { return tree.find(other) != nullptr; });
+    tree.relatives.removeIf([&after](const ServerPtr &other) { return after.servers.contains(other->key()); });
+    tree.record = nullptr; // the plan may end its epoch
     after.clusters.insert(tree.name, std::make_shared<const Cluster>(tree));
     return after;
 }

@@ -105,6 +105,8 @@ static QList<ClusterProblem> unsortedProblems(const Explanation &told, const Res
     if (!told.server)
         return {{ClusterState::Failed, {u"no-master"}}};
     const OpenItems known = history.valueOr({});
+    if (const std::optional<ClusterProblem> doubt = rules::masterInDoubt(*told.cluster))
+        return QList{*doubt} + recordedProblems(*told.cluster, known);
     if (const std::optional<ClusterProblem> unfinished = rules::unfinishedPromotion(told))
         return QList{*unfinished} + recordedProblems(*told.cluster, known);
     if (const std::optional<ClusterProblem> lone = rules::loneServerProblem(told))

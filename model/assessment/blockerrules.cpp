@@ -4,7 +4,6 @@
 // The problems that stop a recovery, now or at the master's next failure, or that make it lose writes.
 #include "model/assessment/problemrules.h"
 #include "model/gtid/transactions.h"
-#include "model/planning/singlemaster.h"
 #include "model/readiness/clusterstatement.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/skippedtransactions.h"
@@ -232,32 +231,11 @@ void addRisks(const Explanation &told, Found &found)
     }
 }
 
-/// A former replica that is writable in the place of the explanation's server, although no recovery has promoted it.
-InstanceKey promotedByHand(const Explanation &told, const OpenItems &history)
-{
-    const Marks &marks = told.server->marks;
-    if ((history.blocking && history.blocking->open) || isLostInRecovery(marks) || marks.inMaintenance
-        || checkNotReplaced(*told.cluster, *told.server).ok())
-        return {};
-    QList<OtherMaster> writers = told.cluster->otherMasters;
-    writers.removeIf([](const OtherMaster &other) { return !other.isWritable || other.since == Wall{}; });
-    return writers.size() == 1 ? writers.first().key : InstanceKey();
-}
-
 } // namespace
 
 void addBlockers(const Explanation &told, const OpenItems &history, Found &found)
 {
     const ServerPtr master = told.cluster->master();
-    if (const InstanceKey other = master == told.server ? promotedByHand(told, history) : InstanceKey();
-        other.isValid()) {
-        const QStringList names{master->key().toString(), other.toString()};
-        found.independent.prepend({ClusterState::Failed,
-                                   {u"replaced-by-hand", names},
-                                   {master->key(), other},
-                                   {u"follow-new-master", names}});
-        return; // no recovery would be accepted, whichever blocker is lifted
-    }
     const QList<Gate> reported = addClosedGates(told, history, found);
     if (!told.readiness || !master || !master->observation.valid())
         return; // once the master has failed, the forecast is of no use

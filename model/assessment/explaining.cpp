@@ -4,8 +4,8 @@
 
 #include "model/analysis/analyzer.h"
 #include "model/assessment/explainedrepairs.h"
-#include "model/assessment/strayservers.h"
 #include "model/doctor/doctor.h"
+#include "model/membership/relatives.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/failover/deadmaster.h"
@@ -192,8 +192,6 @@ Explanation explainWithStrays(const ClusterPtr &cluster, const QList<ServerPtr> 
         const bool wasMaster = cluster->formerNames.contains(server->key().toString()) && !hasSource;
         if (wasMaster || isFormerMasterAlone(*server))
             told.oldMasters << strayOf(server, {}, *all.fleet, *all.policy);
-        else if (master && !hasSource && master->observation.origin.clusterName == server->key().toString())
-            told.oldMasters << strayOf(server, master->key(), *all.fleet, *all.policy);
         else if (master)
             told.lostReplicas << strayOf(server, master->key(), *all.fleet, *all.policy);
     }
@@ -236,24 +234,33 @@ Explanation explainServer(const ClusterPtr &cluster, const InstanceKey &key, con
     return told;
 }
 
+/// In a switchover, the alias passes to the new master a moment after the promotion.
+static ClusterPtr withAliasOfCluster(const ClusterPtr &home, const QList<ServerPtr> &apart, const FleetSnapshot &fleet)
+{
+    for (const ServerPtr &server : hasChosenAlias(*home) ? QList<ServerPtr>() : apart) {
+        if (const ClusterPtr tree = fleet.clusterOf(server->key()); hasChosenAlias(*tree)) {
+            Cluster named = *home;
+            named.alias = tree->alias;
+            return std::make_shared<const Cluster>(std::move(named));
+        }
+    }
+    return home;
+}
+
 Explanation explainCluster(const ClusterPtr &cluster, const FleetFacts &all)
 {
-    return explainWithStrays(cluster, strayServers(*all.fleet).value(cluster->name), all);
+    const ClusterPtr home = homeOf(*all.fleet, cluster);
+    const ClusterPtr tree = hasChosenAlias(*cluster) && !hasChosenAlias(*home) ? home : cluster;
+    const QList<ServerPtr> apart = serversApart(*all.fleet, tree);
+    return explainWithStrays(withAliasOfCluster(tree, apart, *all.fleet), apart, all);
 }
 
 QList<Explanation> explainFleet(const FleetFacts &all)
 {
-    const QHash<QString, QList<ServerPtr>> byCluster = strayServers(*all.fleet);
-    QSet<InstanceKey> strays;
-    for (const QList<ServerPtr> &servers : byCluster) {
-        for (const ServerPtr &server : servers)
-            strays << server->key();
-    }
-    const auto isStray = [&strays](const ServerPtr &server) { return strays.contains(server->key()); };
     QList<Explanation> explanations;
     for (const ClusterPtr &cluster : all.fleet->clusters) {
-        if (byCluster.contains(cluster->name) || !std::ranges::all_of(cluster->servers, isStray))
-            explanations << explainWithStrays(cluster, byCluster.value(cluster->name), all);
+        if (homeOf(*all.fleet, cluster) == cluster)
+            explanations << explainCluster(cluster, all);
     }
     return explanations;
 }

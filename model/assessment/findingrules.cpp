@@ -75,7 +75,7 @@ ClusterProblem noWriterProblem(const Cluster &cluster, const Finding &finding)
 {
     const InstanceKey &key = finding.key();
     const ServerPtr master = cluster.find(key);
-    if (const Status current = master ? checkNotReplaced(cluster, *master) : Done{}; !current.ok())
+    if (const Status current = master ? checkIsMaster(cluster, *master) : Done{}; !current.ok())
         return {ClusterState::Failed,
                 {u"master-read-only", {key.toString()}},
                 {key},

@@ -5,8 +5,8 @@
 #include "model/assessment/problemrules.h"
 #include "model/base/jsonarray.h"
 #include "model/durability/lastcommit.h"
+#include "model/membership/relatives.h"
 #include "model/planning/changes/rebuilding.h"
-#include "model/topology/otherwriters.h"
 #include <algorithm>
 
 namespace baton {
@@ -39,7 +39,7 @@ Judged judgeOutcome(const Plan &plan, const Cluster &cluster, const FleetSnapsho
         told.protection->commitsWait = judged.commitsWait;
     judged.protection = told.protection;
     judged.assessment = assess(told, OpenItems());
-    judged.writers = otherWriters(fleet, *judged.cluster);
+    judged.writers = otherWriters(*judged.cluster);
     for (const ServerPtr &server : judged.cluster->servers) {
         if (server->observation.valid() && !server->instance.readOnly && !server->instance.isBinlogServer())
             judged.writers << server->key();

@@ -27,6 +27,8 @@ std::optional<ClusterProblem> loneServerProblem(const Explanation &told);
 
 /// After a failover that leaves the promotion to hooks, if those have not done it.
 std::optional<ClusterProblem> unfinishedPromotion(const Explanation &told);
+/// While it is not settled who the master is, no other advice is safe.
+std::optional<ClusterProblem> masterInDoubt(const Cluster &cluster);
 /// Puts a running plan in the place of the problems that it causes or is about to end.
 void addPlan(const Explanation &told, const PlanInProgress &running, Assessment &assessment);
 

@@ -7,10 +7,11 @@
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
 #include "model/gtid/transactions.h"
+#include "model/membership/memberidentity.h"
+#include "model/membership/relatives.h"
 #include "model/planning/repair/repairneeds.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/drainedservers.h"
-#include "model/topology/lineage.h"
 #include "model/topology/skippedtransactions.h"
 
 #include <algorithm>
@@ -163,12 +164,20 @@ ClusterProblem withRejoin(ClusterProblem problem, const Explanation::Stray &stra
     return problem;
 }
 
+ClusterProblem strangerProblem(const Server &server)
+{
+    return withRebuild(
+        warningAbout(server, u"stranger", {}, {u"forget-if-reused", {shellLine({u"forget"_s, server.key()})}}));
+}
+
 ClusterProblem oldMasterProblem(const Explanation &told, const Explanation::Stray &old)
 {
     const Server &server = *old.server;
     const InstanceKey &key = server.key();
     if (isPartlyRebuilt(server))
         return unfinishedRebuildProblem(server);
+    if (isStranger(*told.cluster, server))
+        return strangerProblem(server);
     if (!server.observation.valid())
         return warningAbout(server, u"old-master-down", {}, startAction(server));
     if (!server.instance.readOnly && server.instance.commits.waiting > 0)
@@ -176,9 +185,8 @@ ClusterProblem oldMasterProblem(const Explanation &told, const Explanation::Stra
     if (!server.instance.readOnly)
         return {
             ClusterState::Failed, {u"old-master-writable", {key.toString()}}, {key}, {}, {{u"set-read-only"_s, key}}};
-    const bool wasReplacedByHand = !told.cluster->find(key) && !told.cluster->formerNames.contains(key.toString());
     return withRejoin(warningAbout(server, u"old-master-detached", {}, obstacleAt(told, server)), old,
-                      u"old-master-cannot-rejoin", wasReplacedByHand ? told.cluster->master()->key() : InstanceKey());
+                      u"old-master-cannot-rejoin");
 }
 
 ClusterProblem resetReplicaProblem(const Explanation::Stray &reset, const InstanceKey &master)
@@ -196,6 +204,8 @@ ClusterProblem lostReplicaProblem(const Explanation &told, const Explanation::St
     const Server &server = *lost.server;
     if (isPartlyRebuilt(server))
         return unfinishedRebuildProblem(server);
+    if (isStranger(*told.cluster, server))
+        return strangerProblem(server);
     if (isDetachedByHand(server) && server.instance.replication.master.host.isEmpty())
         return resetReplicaProblem(lost, told.cluster->master()->key());
     if (isDetachedByHand(server)) {
@@ -205,6 +215,9 @@ ClusterProblem lostReplicaProblem(const Explanation &told, const Explanation::St
         const bool isReplaced = told.cluster->formerNames.contains(source.toString()) && !told.cluster->find(source);
         if (server.observation.valid() && isReplaced)
             return withRejoin(problem, lost, u"lost-replica-cannot-rejoin", told.cluster->master()->key());
+        if (server.observation.valid() && !lost.mayRejoin.ok()
+            && lost.mayRejoin.error().reason.code == u"needs-rebuild")
+            problem.consequences << refusedRejoinProblem(lost, u"reset-replica-cannot-rejoin", {}).what;
         if (server.observation.valid())
             problem.commands = {{u"reattach-replica-master-host"_s, server.key()}};
         return problem;
@@ -285,6 +298,8 @@ std::optional<ClusterProblem> loneServerProblem(const Explanation &told)
     const Server &server = *told.server;
     if (told.oldMasters.value(0).server == told.server)
         return oldMasterProblem(told, told.oldMasters.first());
+    if (told.server == told.cluster->master() && isStranger(*told.cluster, server))
+        return strangerProblem(server);
     if (const InstanceKey master = masterLeftBy(*told.cluster);
         master.isValid() && told.server == told.cluster->master() && !isPartlyRebuilt(server)) {
         const Status mayRejoin = told.wouldAccept({u"rejoin"_s, server.key(), master});

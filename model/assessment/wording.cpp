@@ -27,6 +27,11 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"analysis", u"%1: %2"},
     {u"split-brain", u"%1: %2"},
     {u"replaced-by-hand", u"%2 has become the master in place of %1, and Baton makes no other server writable."},
+    {u"also-promoted", u"%1 has become a writable master too."},
+    {u"master-may-write", u"%2 was still writable after the promotion of %1."},
+    {u"replica-remains", u"%1 still replicates from %2."},
+    {u"promoted-lacks", u"%1 lacks transactions of %2."},
+    {u"stranger", u"%1 has other data than the cluster, so Baton leaves it alone."},
     {u"fenced", u"%1"},
     {u"master-read-only", u"%1 is read-only."},
     {u"alone-read-only", u"%1 is read-only, and has neither a source nor replicas."},
@@ -155,8 +160,10 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"leave-shadow-mode", u"Restart Baton without --noop."},
     {u"choose-master", u"Keep the master that the applications write to, which is usually the one with the replicas (%1 has %2). "
         "Make the other one read-only, with `%3` or `%4`. If they are separate on purpose, give each cluster its own alias."},
-    {u"follow-new-master", u"If the applications use %2, move the replicas with `baton relocate-replicas %1 --to %2`. "
-        "Once %1 responds, run `baton rejoin %1 --to %2`."},
+    {u"name-master", u"If the applications must not use %1, run `%2`. Otherwise confirm that it is the master."},
+    {u"stop-stranger", u"Stop %1, so that Baton replaces it."},
+    {u"forget-if-reused", u"If it has another job now, run `%1`."},
+    {u"accepts-other-data", u"Its data then counts as the cluster's, and the replicas need a rebuild."},
     {u"check-rebuild", u"The rebuild has failed or was interrupted; Baton's log has the reason. If you know that the copy is whole, run `%1`."},
     {u"rebuild-or-compare", u"Rebuild it. Or make sure that its data equals the master's, and then run `%1`."},
     {u"kill-server", u"If that lasts, stop it with kill -9. Do not kill its sessions, shut it down or switch semi-sync off: "

@@ -45,12 +45,14 @@ constexpr QStringView kDurabilityRule = u"durability";
 /// What these report, Baton sets itself under a durability policy.
 constexpr auto kManagedRules = std::to_array<QStringView>(
     {u"semi-sync", u"semi-sync-replicas", u"semi-sync-wait-point", u"semi-sync-timeout", u"semi-sync-delayed"});
+constexpr QStringView kSplitBrainRule = u"split-brain";
 constexpr QStringView kDetachedRule = u"detached";
 constexpr QStringView kRebuildRule = u"unfinished-rebuild";
 
 // Within one severity, results have this order.
 // clang-format off
 const auto kDoctorRules = std::to_array<DoctorRule>({
+    {kSplitBrainRule, To::Writers, Part::Variables, splitBrain, u"two servers of the cluster are writable masters"},
     {u"no-candidate", To::AsyncWriters, Part::Neighbours, noCandidate, u"no replica can be promoted"},
     {kEngineRule, To::All, Part::Variables, binlogEngine, u"the binlog is in InnoDB"},
     {u"no-writer", To::AsyncWriters, Part::Variables, noWriter, u"the master is read-only"},
@@ -387,9 +389,11 @@ QList<Check> withoutRepeats(QList<Check> checks, const Readiness &readiness)
             check.servers.removeIf(
                 [&](const InstanceKey &key) { return key == readiness.master || check.rule == u"semi-sync"; });
     }
-    // The limit is one setting for all clusters, and would stand below each that is ready. Readiness has the protection itself.
+    // The limit is one setting for all clusters, and would stand below each that is ready. Readiness has the protection and a split
+    // brain itself.
     checks.removeIf([](const Check &check) {
-        return check.servers.isEmpty() || check.rule == doctor::kLossLimitRule || check.rule == doctor::kDurabilityRule;
+        return check.servers.isEmpty() || check.rule == doctor::kLossLimitRule || check.rule == doctor::kDurabilityRule
+            || check.rule == doctor::kSplitBrainRule;
     });
     return checks;
 }

@@ -100,6 +100,17 @@ Verdict noWriter(const Subject &s)
         CheckSeverity::Critical};
 }
 
+Verdict splitBrain(const Subject &s)
+{
+    if (!s.isMaster || s.instance.readOnly || s.all.cluster.otherMasters.isEmpty())
+        return {};
+    return Advice{
+        QStringLiteral("%1 is a writable master of the same cluster (split brain), so their data diverges.")
+            .arg(s.all.cluster.otherMasters.first().toString()),
+        QStringLiteral("Make the one read-only that the applications do not use. `baton explain` has the command."),
+        CheckSeverity::Critical};
+}
+
 Verdict detached(const Subject &s)
 {
     if (s.all.cluster.servers.size() > 1 || !s.instance.readOnly || s.instance.isReplica()

@@ -137,6 +137,7 @@ Verdict binlogNumber(const Subject &s);
 Verdict readOnlyRestart(const Subject &s);
 Verdict masterRestart(const Subject &s);
 Verdict noWriter(const Subject &s);
+Verdict splitBrain(const Subject &s);
 Verdict detached(const Subject &s);
 Verdict oldMasterAccount(const Subject &s);
 Verdict retryCount(const Subject &s);

@@ -4,8 +4,8 @@
 
 #include "model/assessment/afterplan.h"
 #include "model/assessment/problemrules.h"
-#include "model/assessment/strayservers.h"
 #include "model/durability/eligibility.h"
+#include "model/membership/relatives.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/switchover/masterswitch.h"
@@ -255,21 +255,13 @@ bool precedes(const Drain &other, const Drain &drain)
 
 QList<ConcernedCluster> concernedClusters(const DrainSelection &selection, const FleetSnapshot &fleet)
 {
-    QHash<InstanceKey, QString> homes;
-    const QHash<QString, QList<ServerPtr>> strays = strayServers(fleet);
-    for (const auto &[home, servers] : strays.asKeyValueRange()) {
-        for (const ServerPtr &server : servers)
-            homes.insert(server->key(), home);
-    }
     const QSet<InstanceKey> selected = selectedServers(selection, fleet);
     QMap<std::pair<QString, QString>, ConcernedCluster> byTitle;
     for (const ServerPtr &server : fleet.servers) {
         const InstanceKey &key = server->key();
         const bool isUnplaced = selection.kind == DrainSelection::Kind::DataCenter && !selected.contains(key)
             && server->instance.dataCenter.isEmpty();
-        const ClusterPtr cluster = selected.contains(key) || isUnplaced
-            ? fleet.clusters.value(homes.value(key, server->clusterName))
-            : nullptr;
+        const ClusterPtr cluster = selected.contains(key) || isUnplaced ? homeOf(fleet, fleet.clusterOf(key)) : nullptr;
         if (!cluster || !cluster->master())
             continue;
         ConcernedCluster &concerned = byTitle[{rules::titleOf(*cluster), cluster->name}];

@@ -55,6 +55,8 @@ QJsonObject toJson(const PendingRepair &repair)
                      {u"received"_s, repair.received},
                      {u"writable"_s, repair.isWritable},
                      {u"mustRespond"_s, addressesJson(repair.mustRespond)}};
+    if (repair.epoch != 0)
+        json.insert(u"epoch", repair.epoch);
     if (repair.source)
         json.insert(u"source", addressJson(*repair.source));
     if (repair.delay)
@@ -70,6 +72,7 @@ PendingRepair pendingRepairFrom(const QJsonObject &json)
 {
     return {.since = Wall(Duration(json[u"since"].toInteger())),
             .master = addressFrom(json[u"master"]),
+            .epoch = json[u"epoch"].toInteger(),
             .source = json.contains(u"source") ? std::optional(addressFrom(json[u"source"])) : std::nullopt,
             .interimSources = addressesFrom(json[u"interimSources"]),
             .isRollback = json[u"rollback"].toBool(),

@@ -15,6 +15,7 @@ namespace baton {
 struct PendingRepair {
     Wall since{};         ///< a plan that changes one of these settings after this time overrides it
     InstanceKey master{}; ///< of the server's cluster when the repair was stored
+    qint64 epoch = 0;     ///< of that cluster's record; 0 if it had none
 
     /// The source that it should have, or an empty key for none. Not set if its source and its threads are left alone.
     std::optional<InstanceKey> source{};

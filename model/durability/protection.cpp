@@ -7,7 +7,6 @@
 #include "model/durability/lastcommit.h"
 #include "model/durability/upkeep.h"
 #include "model/text/printable.h"
-#include "model/topology/lineage.h"
 #include "model/topology/semisyncdefects.h"
 #include "model/topology/skippedtransactions.h"
 
@@ -87,11 +86,9 @@ Shortfall crashRisk(const Server &master)
 Shortfall underPolicy(const Cluster &cluster, const Server &master, const DurabilityRecord &record,
                       const LastCommit &last)
 {
-    for (const OtherMaster &other : cluster.otherMasters) {
-        if (other.isWritable && !other.isNamedApart && isWritableMaster(master))
-            return {u"split-brain"_s, u"%1 is a writable master too"_s.arg(other.key.toString()),
-                    u"Make one of the two read-only."_s};
-    }
+    if (!cluster.otherMasters.isEmpty() && master.observation.valid() && !master.instance.readOnly)
+        return {u"split-brain"_s, u"%1 is a writable master too"_s.arg(cluster.otherMasters.first().toString()),
+                u"Make one of the two read-only."_s};
     if (!last.doubt.isEmpty())
         return {last.risk.rule.toString(), last.risk.text, remedyForDoubt(last.risk.rule, master.instance)};
     if (!master.observation.valid() && !last.unapplied.isEmpty())

@@ -183,6 +183,7 @@ Observation withRecordedFacts(const Server &server, const LastingFacts &former)
     take(&ServerPast::filtersBinlog);
     take(&ServerPast::semiSyncOffAtDigits);
     take(&ServerPast::startsWithoutReplicaSide);
+    take(&ServerPast::wasInterrupted);
     // Each node ends this fact by itself, when the replica has these transactions again.
     if (seen.discardedGtids.isEmpty() && recorded.discardedGtids != former.discardedGtids
         && recorded.discardedFrom == server.instance.replication.master)

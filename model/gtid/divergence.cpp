@@ -32,10 +32,47 @@ std::optional<Divergence> byBinlogState(const QList<ServerPtr> &others, const In
 
 } // namespace
 
-MariaDbBinlogState loggedOrApplied(const Instance &server)
+/// The entries of `history` that are not after the position of `own`, and that name writers which it lacks.
+static QStringList hiddenBefore(const MariaDbBinlogState &own, const MariaDbBinlogState &history)
+{
+    QHash<quint32, quint64> position;
+    for (const auto &[writer, sequence] : own.last().asKeyValueRange())
+        position[writer.first] = std::max(position.value(writer.first), sequence);
+    QStringList hidden;
+    for (const auto &[writer, sequence] : history.last().asKeyValueRange()) {
+        if (!own.last().contains(writer) && sequence < position.value(writer.first))
+            hidden << QStringLiteral("%1-%2-%3").arg(writer.first).arg(writer.second).arg(sequence);
+    }
+    return hidden;
+}
+
+static MariaDbBinlogState shownBy(const Instance &server)
 {
     const auto applied = MariaDbBinlogState::parse(server.gtidReplicaPos.value_or(QString())).valueOr({});
     return MariaDbBinlogState::parse(server.gtidBinlogState).valueOr({}).merged(applied);
+}
+
+MariaDbBinlogState loggedOrApplied(const Instance &server)
+{
+    MariaDbBinlogState shown = shownBy(server);
+    if (server.gtidInherited.isEmpty())
+        return shown;
+    // The server may have been restored from an older copy since.
+    const QStringList hidden = hiddenBefore(shown, MariaDbBinlogState::parse(server.gtidInherited).valueOr({}));
+    return shown.merged(MariaDbBinlogState::parse(hidden.join(u',')).valueOr({}));
+}
+
+QString inheritedGtids(const Instance &replica, const Instance &master)
+{
+    // This runs every second for each replica.
+    if (!master.version.isMariaDb() || !replica.logBin || !replica.logReplicaUpdates
+        || (master.gtidInherited.isEmpty()
+            && replica.gtidBinlogState.count(u'-') >= master.gtidBinlogState.count(u'-')))
+        return {};
+    QStringList hidden = hiddenBefore(shownBy(replica), loggedOrApplied(master));
+    // The master's own may be errant transactions from its time as a replica.
+    hidden.removeIf([&master](const QString &gtid) { return gtid.section(u'-', 1, 1).toUInt() == master.serverId; });
+    return hidden.join(u',');
 }
 
 std::optional<Divergence> divergenceFrom(const QList<ServerPtr> &others, const Instance &server)

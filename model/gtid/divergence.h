@@ -15,8 +15,13 @@ struct Divergence {
     QString gtids; ///< as the server writes them; on MariaDB the newest of each domain and server
 };
 
-/// What a MariaDB has logged or applied. A server that was seeded from a dump has the dump's position only in gtid_slave_pos.
+/// What a MariaDB has logged or applied. A server that was seeded from a dump has the dump's position only in gtid_slave_pos, and
+/// what came before that only in Instance::gtidInherited.
 MariaDbBinlogState loggedOrApplied(const Instance &server);
+
+/// For a MariaDB that replicates below `master`: the last transactions of earlier masters that are before its position, and whose
+/// server_id its binlog state lacks.
+QString inheritedGtids(const Instance &replica, const Instance &master);
 
 /// The transactions that `server` has and none of `others` has; std::nullopt when their GTIDs do not tell.
 std::optional<Divergence> divergenceFrom(const QList<ServerPtr> &others, const Instance &server);

@@ -153,6 +153,31 @@ bool hasRestoredGtids(const Instance &was, const Instance &now, const QString &l
         && !parsedSet(was.gtidExecuted).intersects(parsedSet(lost));
 }
 
+/// For a server that has restarted. Each start begins a new binary log, and the recovery from a crash makes the data agree with the logs.
+/// Lost transactions alone prove nothing, because that recovery may roll some back.
+bool isOlderCopy(const Instance &was, const Instance &now)
+{
+    if (!now.logBin && now.version.isMariaDb())
+        return parsedPosition(now.gtidExecuted).countMissingFrom(parsedPosition(was.gtidExecuted)) > 0;
+    if (!now.logBin)
+        return !parsedSet(now.gtidExecuted).contains(parsedSet(was.gtidExecuted));
+    const auto applied = parsedPosition(now.gtidReplicaPos.value_or(QString())).domains();
+    const auto logged = parsedPosition(now.gtidBinlogPos).domains();
+    return now.binlog.fileNumber() <= was.binlog.fileNumber()
+        || std::any_of(logged.keyValueBegin(), logged.keyValueEnd(), [&](const auto &one) {
+               return one.second.serverId != now.serverId && one.second.sequence > applied.value(one.first).sequence;
+           });
+}
+
+bool isInterrupted(const Server &before, const Instance &now)
+{
+    const Instance &was = before.instance;
+    const bool hasBeen = before.observation.past.wasInterrupted;
+    if (!hasSource(now) || now.replication.sqlThread != ThreadState::Stopped || !hasRestartedSince(was, now))
+        return hasBeen && hasSource(now) && now.replication.sqlThread == ThreadState::Stopped;
+    return (hasBeen || was.replication.sqlThread != ThreadState::Stopped) && !isOlderCopy(was, now);
+}
+
 } // namespace
 
 QString lostGtidsAfter(const Server &before, const Server &after, const std::function<QList<ServerPtr>()> &replicas)
@@ -187,6 +212,7 @@ ServerPast pastAfter(const Server &before, const Instance &now)
     // Before this probe, a master may have been made writable, and a replaced one read-only. FailoverTrials asks them again.
     if (hasRestartedSince(was, now) && (now.readOnly || !isAttached) && !isLostInRecovery(before.marks))
         past.startsWritable = false;
+    past.wasInterrupted = isInterrupted(before, now);
     past.filtersBinlog = past.filtersBinlog && !hasRestartedSince(was, now);
     past.semiSyncOffAtDigits = semiSyncOffAtDigits(past.semiSyncOffAtDigits, now);
     // Baton changes the replica side at run time, so only the first response shows what my.cnf has.
@@ -235,6 +261,8 @@ QJsonObject toJson(const ServerPast &past)
         json.insert(u"semiSyncOffAtDigits", past.semiSyncOffAtDigits);
     if (past.startsWithoutReplicaSide)
         json.insert(u"startsWithoutReplicaSide", true);
+    if (past.wasInterrupted)
+        json.insert(u"interrupted", true);
     return json;
 }
 
@@ -249,7 +277,8 @@ ServerPast serverPastFrom(const QJsonObject &json)
             Wall(Duration(json[u"truncatedAfter"].toInteger())),
             json[u"filtersBinlog"].toBool(),
             json[u"semiSyncOffAtDigits"].toInt(),
-            json[u"startsWithoutReplicaSide"].toBool()};
+            json[u"startsWithoutReplicaSide"].toBool(),
+            json[u"interrupted"].toBool()};
 }
 
 QString serverIdsToText(const QMap<QString, quint32> &serverIds)

@@ -4,8 +4,10 @@
 
 #include "model/durability/serverrecord.h"
 #include "model/gtid/divergence.h"
+#include "model/membership/currentmaster.h"
+#include "model/membership/memberidentity.h"
 #include "model/topology/fedmasters.h"
-#include "model/topology/lineage.h"
+#include "model/topology/fleetquestions.h"
 #include "model/topology/restoredservers.h"
 
 #include <algorithm>
@@ -21,23 +23,25 @@ static Error secondMaster(const InstanceKey &master)
         {master.toString()});
 }
 
-/// Whether it left the cluster while `master` was down or read-only.
-static bool mayReplace(const OtherMaster &other, const Server &master)
+/// The members without a source that still had one when the master last took writes.
+static QList<ServerPtr> detachedLately(const Cluster &cluster)
 {
-    return other.since != Wall{}
-    && (master.instance.readOnly || (!master.observation.valid() && other.since >= master.observation.lastSeenWall));
+    QList<ServerPtr> found = cluster.relatives;
+    found.removeIf([&cluster](const ServerPtr &one) {
+        const ClusterMember *member = memberOf(cluster, one->key());
+        return !member || member->standing != MemberStanding::Replica || one->key() == cluster.record->master
+            || one->instance.replication.master.isValid() || one->instance.belongsToGroup()
+            || identify(cluster, *one) != Identity::Member;
+    });
+    return found;
 }
 
-QList<Peer> peersBelow(const Cluster &cluster, const InstanceKey &master)
+QList<Peer> peersOf(const Cluster &cluster, const InstanceKey &master)
 {
     QList<Peer> peers;
-    for (const ServerPtr &replica : cluster.replicasOf(master)) {
-        if (replica->observation.valid() && !replica->instance.isBinlogServer())
-            peers << Peer{replica->key(), !replica->instance.readOnly};
-    }
-    for (const OtherMaster &other : cluster.otherMasters) {
-        if (const ServerPtr server = cluster.find(master); server && mayReplace(other, *server))
-            peers << Peer{other.key};
+    for (const ServerPtr &server : cluster.replicasOf(master) + detachedLately(cluster)) {
+        if (server->observation.valid() && !server->instance.isBinlogServer())
+            peers << Peer{server->key(), !server->instance.readOnly && server->instance.replication.master.isValid()};
     }
     return peers;
 }
@@ -84,18 +88,60 @@ Status checkNotAnotherMaster(const InstanceKey &target, const Peer &peer, const 
         {peer.key.toString(), target.toString()});
 }
 
-Status checkNotReplaced(const Cluster &cluster, const Server &master)
+Status checkMayActOn(const Cluster &cluster, const Server &server)
 {
-    // A fresh probe can show a member as a master before the clusters are formed again.
-    for (const ServerPtr &server : cluster.servers) {
-        const bool hasLeft =
-            server->depth > master.depth && isWritableMaster(*server) && !server->instance.belongsToGroup();
-        if (hasLeft && (master.instance.readOnly || !master.observation.valid()))
-            return secondMaster(server->key());
-    }
-    for (const OtherMaster &other : cluster.otherMasters) {
-        if (other.isWritable && mayReplace(other, master))
-            return secondMaster(other.key);
+    const CurrentMaster current = currentMaster(cluster);
+    if (!current.isSettled() && !current.promoted.isEmpty())
+        return secondMaster(current.promoted.first());
+    const InstanceKey stranger = current.isSettled() ? server.key() : current.master;
+    if (current.isSettled() && !(server.observation.valid() && isStranger(cluster, server)))
+        return Done{};
+    return cannotPlan(u"stranger", QStringLiteral("%1 has other data than the cluster, so Baton leaves it alone"),
+                      {stranger.toString()});
+}
+
+Status checkIsMaster(const Cluster &cluster, const Server &master)
+{
+    const CurrentMaster current = currentMaster(cluster);
+    if (current.state == MasterState::Changed && current.promoted.first() == master.key())
+        return Done{};
+    BATON_CHECK(checkMayActOn(cluster, master));
+    if (cluster.find(current.master) || master.instance.belongsToGroup())
+        return Done{};
+    return cannotPlan(u"not-the-master", QStringLiteral("%2 is the master of the cluster, and %1 is not"),
+                      {master.key().toString(), current.master.toString()});
+}
+
+Status checkMajority(const Cluster &cluster, const Server &master)
+{
+    const DurabilityRecord *record = durabilityOf(master);
+    const Wall started = master.observation.lastSeenWall - std::chrono::seconds(master.instance.uptimeSeconds);
+    const bool hasRestarted =
+        record && started > record->confirmed && !isSameRun(record->masterStartedAt, master.instance.startedAt);
+    const QList<InstanceKey> missing = hasRestarted ? missingForMajority(cluster) : QList<InstanceKey>();
+    if (missing.isEmpty())
+        return Done{};
+    return cannotPlan(
+        u"no-majority",
+        QStringLiteral("%1 has restarted, and somebody may have promoted another server meanwhile. Baton waits for %2. "
+                       "If no other server is the master: set-writeable -i %1"),
+        {master.key().toString(), serverNames(missing)});
+}
+
+Status checkDetachedHaveNoMore(const Cluster &cluster, const Server &master, const QList<ServerPtr> &holders)
+{
+    for (const ServerPtr &server : detachedLately(cluster)) {
+        const QString more = divergenceFrom(holders, server->instance).value_or(Divergence()).gtids;
+        // Errant transactions from its time as a replica are no reason to refuse a failover.
+        const auto counts = [&](const QString &gtids) {
+            return master.instance.readOnly || !hasOwnWrites(server->instance, gtids);
+        };
+        if (std::ranges::any_of(more.split(u',', Qt::SkipEmptyParts), counts))
+            return cannotPlan(
+                u"detached-has-more",
+                QStringLiteral("%1 has left the cluster with transactions that %2 lacks. To make it the master: "
+                               "set-writeable -i %1; to give them up: forget -i %1"),
+                {server->key().toString(), holders.first()->key().toString()});
     }
     return Done{};
 }
@@ -166,42 +212,6 @@ Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, c
                 {replica->key().toString()});
     }
     return Done{};
-}
-
-InstanceKey formerReplicaWithMore(const FleetSnapshot &fleet, const Cluster &cluster, const InstanceKey &master)
-{
-    const ServerPtr own = cluster.find(master);
-    const auto hasMore = [&own](const Server &server) {
-        return divergenceFrom({own}, server.instance).value_or(Divergence()).count > 0;
-    };
-    for (const OtherMaster &other : cluster.otherMasters) {
-        const ServerPtr server = own && mayReplace(other, *own) ? fleet.find(other.key) : nullptr;
-        if (server && hasMore(*server))
-            return other.key;
-    }
-    if (!own || !own->instance.readOnly)
-        return {};
-    // Cluster::otherMasters loses a server once it is unreachable. If it was last seen writable, it may have committed anything since.
-    for (const ServerPtr &server : fleet.servers) {
-        const Origin &origin = server->observation.origin;
-        const bool isCandidate = origin.left != Wall{} && origin.clusterName == cluster.name && server->key() != master
-            && server->everSeen && !isLostInRecovery(server->marks);
-        if (isCandidate && ((!server->observation.valid() && !server->instance.readOnly) || hasMore(*server)))
-            return server->key();
-    }
-    return {};
-}
-
-InstanceKey unseenFormerReplica(const FleetSnapshot &fleet, const InstanceKey &master)
-{
-    const ServerPtr own = fleet.find(master);
-    if (!own || !own->instance.readOnly || own->observation.closing.seen != kNever)
-        return {};
-    for (const ServerPtr &server : fleet.servers) {
-        if (!server->everSeen && server->observation.origin.clusterName == master.toString())
-            return server->key();
-    }
-    return {};
 }
 
 Status checkVerified(const Server &master)

@@ -42,10 +42,11 @@ Cluster clusterAround(const FleetSnapshot &fleet, const InstanceKey &key)
     if (!known)
         return {};
     Cluster cluster = *known;
-    for (ServerPtr &server : cluster.servers) {
-        if (const ServerPtr now = fleet.servers.value(server->key()))
-            server = now;
+    for (QList<ServerPtr> *servers : {&cluster.servers, &cluster.relatives}) {
+        for (ServerPtr &server : *servers)
+            server = fleet.servers.value(server->key(), server);
     }
+    cluster.relatives.removeIf([&cluster](const ServerPtr &one) { return one->clusterName == cluster.name; });
     for (const ServerPtr &server : fleet.servers) {
         if (server->clusterName == cluster.name && !known->find(server->key()))
             cluster.servers << server;

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/publishing/notices.h"
-#include "model/topology/lineage.h"
+#include "model/membership/relatives.h"
 
 namespace baton {
 
@@ -44,23 +44,9 @@ static Notice downtimeNotice(const Cluster &cluster, const Server &server, Wall 
 
 QList<ServerNotices::Family> ServerNotices::familiesOf(const FleetSnapshot &fleet)
 {
-    QHash<QString, ClusterPtr> successors; // by the names of former masters
-    for (const ClusterPtr &cluster : fleet.clusters) {
-        for (const QString &name : cluster->formerNames)
-            successors.insert(name, cluster);
-    }
     QMap<QString, Family> families;
     for (const ClusterPtr &cluster : fleet.clusters) {
-        // A lost replica stands alone if it was detached from the former master.
-        const ServerPtr root = cluster->master();
-        const InstanceKey above = root ? root->instance.replication.master : InstanceKey();
-        const QString name = above.isDetached() ? above.reattached().toString() : cluster->name;
-        // A successor may have been replaced in turn.
-        const InstanceKey promoted = successorByHand(*cluster);
-        const ClusterPtr left = fleet.clusterOf(promoted.isValid() ? promoted : masterLeftBy(*cluster));
-        ClusterPtr home = successors.value(name, left ? left : cluster);
-        for (qsizetype steps = 0; steps < successors.size() && successors.contains(home->name); ++steps)
-            home = successors.value(home->name);
+        const ClusterPtr home = homeOf(fleet, cluster);
         families[home->name].cluster = home;
         families[home->name].servers << cluster->servers;
     }
@@ -68,16 +54,6 @@ QList<ServerNotices::Family> ServerNotices::familiesOf(const FleetSnapshot &flee
         std::sort(family.servers.begin(), family.servers.end(),
                   [](const auto &a, const auto &b) { return a->key() < b->key(); });
     return families.values();
-}
-
-QHash<InstanceKey, ClusterPtr> ServerNotices::homesOf(const FleetSnapshot &fleet)
-{
-    QHash<InstanceKey, ClusterPtr> homes;
-    for (const Family &family : familiesOf(fleet)) {
-        for (const ServerPtr &server : family.servers)
-            homes.insert(server->key(), family.cluster);
-    }
-    return homes;
 }
 
 QList<Notice> ServerNotices::look(const FleetSnapshot &fleet, qint64 mostLag, Mono now, Wall wall, ToldServers &told)

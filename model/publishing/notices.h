@@ -44,8 +44,6 @@ public:
     QList<Notice> look(const FleetSnapshot &fleet, qint64 mostLag, Mono now, Wall wall, ToldServers &told);
     /// A `replica.lost` for each server that is still lost after the last look(). Its `reason` is empty while it seems well again.
     QList<Notice> lostReplicas(const FleetSnapshot &fleet, Wall wall, const ToldServers &told) const;
-    /// The cluster under which each server is told: for one that a failover has left behind, that of the new master.
-    static QHash<InstanceKey, ClusterPtr> homesOf(const FleetSnapshot &fleet);
 
 private:
     struct Condition {

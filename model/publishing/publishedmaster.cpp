@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/publishing/publishedmaster.h"
 
+#include "model/membership/currentmaster.h"
 #include "model/topology/fleetquestions.h"
 
 #include <QRegularExpression>
@@ -98,7 +99,8 @@ WriterClaims::Verdict WriterClaims::judge(const Cluster &cluster, const Instance
     writers.removeIf([this](const ServerPtr &server) { return !isAtTheTop(*server) || !isWriter(server->key()); });
     if (writers.size() > 1)
         return twoClaimants(writers.at(0)->key(), writers.at(1)->key());
-    if (writers.isEmpty() || writers.first()->key() == published || writers.first()->observation.lastComplete < since)
+    if (writers.isEmpty() || writers.first()->key() == published || writers.first()->observation.lastComplete < since
+        || currentMaster(cluster).state == MasterState::InDoubt)
         return {};
     return published.isValid() ? judgeMove(cluster, *writers.first(), published, since)
                                : Verdict{writers.first()->key()};
@@ -119,7 +121,10 @@ WriterClaims::Verdict WriterClaims::judgeMove(const Cluster &cluster, const Serv
         return twoClaimants(published, writer.key());
     const bool isMember = cluster.find(published) != nullptr;
     const QString &group = writer.instance.group.name;
-    if (cluster.formerNames.contains(published.toString()) || (isMember && isLostInRecovery(before->marks))
+    // A server that somebody has made writable while the master was away need not be meant for the applications.
+    const bool hasTakenOver = cluster.formerNames.contains(published.toString())
+        && (isMember || !cluster.record || !cluster.record->isAdopted);
+    if (hasTakenOver || (isMember && isLostInRecovery(before->marks))
         || (before && !group.isEmpty() && before->instance.group.name == group))
         return {writer.key()};
     // A copy of the data answers with the same alias, and gets it while the master is away or read-only.

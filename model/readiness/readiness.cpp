@@ -129,7 +129,7 @@ Readiness stateOfMaster(const Cluster &cluster, const Server &master, const Poli
         if (hasSkipped(*replica))
             readiness.warnings << skippedText(*replica);
     }
-    readiness.nobodyWrites = countFacts(cluster, master, policy).nobodyWrites && checkNotReplaced(cluster, master).ok();
+    readiness.nobodyWrites = countFacts(cluster, master, policy).nobodyWrites && checkIsMaster(cluster, master).ok();
     readiness.lacksTransactions = readiness.nobodyWrites && !checkHasSentTransactions(cluster, master).ok();
     return readiness;
 }

@@ -31,7 +31,7 @@ std::optional<FailoverPause> Cluster::failoverPause() const
     const auto wasMasterHere = [this](const Server &server) {
         const QString key = server.key().toString();
         return !server.instance.isReplica() || !server.instance.readOnly || server.isCoMaster || key == name
-            || formerNames.contains(key) || master()->observation.origin.clusterName == key;
+            || formerNames.contains(key);
     };
     for (const ServerPtr &server : servers) {
         if (server->marks.failoverPause && wasMasterHere(*server))

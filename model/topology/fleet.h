@@ -26,14 +26,9 @@ struct Server {
 };
 using ServerPtr = std::shared_ptr<const Server>;
 
-/// The master of another tree that was once part of the same cluster.
-struct OtherMaster {
-    InstanceKey key;
-    Wall since;                ///< Origin::left, if it was a replica of this tree's master
-    bool isWritable = true;    ///< a read-only one is listed if it may be about to replace this tree's master
-    bool isNamedApart = false; ///< both trees have aliases, so they are taken to be separate on purpose
-    bool operator==(const OtherMaster &) const = default;
-};
+struct ClusterRecord;
+using ClusterRecordPtr = std::shared_ptr<const ClusterRecord>;
+using ClusterRecords = QHash<QString, ClusterRecordPtr>; ///< by id
 
 /// One replication tree.
 struct Cluster {
@@ -49,9 +44,14 @@ struct Cluster {
     QString successorCluster;
     /// For a cluster without an alias: another cluster that has the one which this one's master suggests. Empty otherwise.
     QString aliasHolder;
-    QList<OtherMaster> otherMasters;           ///< ordered by key
-    QList<ServerPtr> servers;                  ///< ordered by key
-    std::optional<FailoverPause> outerPause{}; ///< that of the whole cluster around treeLedBy()
+    ClusterRecordPtr record; ///< of the cluster that the tree belongs to; null until the leader has stored one
+    /// The servers in that cluster's other trees, and in those that were split off from it and have no alias yet. Ordered by key.
+    QList<ServerPtr> relatives;
+    QList<InstanceKey>
+        otherMasters;         ///< those of them that are writable masters, if this tree's root has the cluster's data
+    QList<ServerPtr> servers; ///< ordered by key
+    /// That of a relative in the same cluster; or that of the whole cluster around treeLedBy().
+    std::optional<FailoverPause> outerPause{};
 
     /// Null when the key is not a member.
     ServerPtr find(const InstanceKey &key) const;
@@ -71,6 +71,7 @@ struct FleetSnapshot {
     QHash<InstanceKey, ServerPtr> servers;
     QHash<QString, ClusterPtr> clusters;       ///< by name
     QHash<InstanceKey, InstanceKey> addresses; ///< further addresses of servers → the key that the server is known by
+    ClusterRecords records;
 
     /// Finds a server by any of its addresses; null when there is none.
     ServerPtr find(const InstanceKey &key) const;

@@ -62,8 +62,7 @@ bool isMasterAgain(const FleetSnapshot &fleet, const ServerPtr &old, const Recov
     const auto responds = [](const ServerPtr &server) { return server->observation.valid(); };
     if (!isLostInRecovery(old->marks))
         return hasReplica || !next || std::ranges::none_of(fleet.clusterOf(next->key())->servers, responds);
-    return hasReplica && !wasSeenWritableSince(next, {})
-        && std::ranges::none_of(fleet.clusterOf(old->key())->otherMasters, &OtherMaster::isWritable);
+    return hasReplica && !wasSeenWritableSince(next, {}) && fleet.clusterOf(old->key())->otherMasters.isEmpty();
 }
 
 /// orchestrator marks a master as lost even if its recovery fails. A person may have promoted a replica then.

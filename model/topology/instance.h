@@ -179,6 +179,8 @@ struct Instance {
     QString gtidBinlogState; ///< MariaDB's gtid_binlog_state
     /// MariaDB's gtid_slave_pos: what its appliers have committed. Not stored.
     std::optional<QString> gtidReplicaPos;
+    /// MariaDB: see ClusterMember::inheritedGtids, from which it is copied.
+    QString gtidInherited;
     /// MariaDB: the GTID position at which the oldest binary log begins (MySQL has gtidPurged). Only set where it was queried; not stored.
     std::optional<QString> gtidLogStart;
     bool logsUnseen = false; ///< it was queried for that, and did not answer in time; not stored

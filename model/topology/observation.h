@@ -34,14 +34,6 @@ struct Closing {
     bool byRestart = false; ///< it was restarted, and its configuration makes it read-only
 };
 
-/// The cluster in which a server was a replica before it became a master.
-struct Origin {
-    QString clusterName; ///< empty when it was never seen as a replica, or is one
-    Wall
-        left; ///< when it was first seen without a source; empty once that cluster's master was seen writable afterwards
-    bool operator==(const Origin &) const = default;
-};
-
 /// What a server's present GTIDs no longer show of its past. Stored.
 struct ServerPast {
     /// MySQL: its earlier server_uuids, and the server_id that it had with each. The present UUID is listed if only the id has changed.
@@ -60,6 +52,8 @@ struct ServerPast {
     int semiSyncOffAtDigits = 0;
     /// It was seen to start without rpl_semi_sync_slave_enabled. Only for the versions of truncatesAsSemiSyncReplica().
     bool startsWithoutReplicaSide = false;
+    /// It was replicating until it went down, has come back with the same files, and has not started its replication since.
+    bool wasInterrupted = false;
     bool operator==(const ServerPast &) const = default;
 };
 
@@ -107,7 +101,8 @@ struct Observation {
 
     /// Set for a master that is read-only.
     Closing closing;
-    Origin origin;
+    Mono roleSince = kNever; ///< since when it has responded, with its present source and read_only
+    QString formerCluster;   ///< for a server without a source: the tree in which it was last a replica. Stored
     ServerPast past;
     QString address; ///< the IP address at which it last responded, if it is known by a name. Stored
 

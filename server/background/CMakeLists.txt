@@ -40,6 +40,7 @@ baton_add_library(baton_background
     publishing/unrecordedalerts.cpp
     watchedfleet.cpp
     checks/writewatch.cpp
+    housekeeping/clusterkeeper.cpp
     housekeeping/factrecording.cpp
     housekeeping/historyimport.cpp
     checks/assessmentkeeper.cpp

@@ -3,18 +3,34 @@
 #include "server/discovery/fleetstate.h"
 
 #include "model/durability/serverrecord.h"
+#include "model/membership/recordupdates.h"
+#include "model/membership/relatives.h"
 #include "model/topology/identity.h"
-#include "model/topology/lineage.h"
 
 namespace baton {
 
 static bool sameShape(const Server &a, const Server &b)
 {
     return a.instance.replication.master == b.instance.replication.master && a.instance.group == b.instance.group
-        && isWritableMaster(a) == isWritableMaster(b) && a.observation.origin == b.observation.origin
+        && isWritableMaster(a) == isWritableMaster(b)
         && (!a.instance.belongsToGroup() || a.observation.valid() == b.observation.valid())
         && a.instance.serverUuid == b.instance.serverUuid && a.instance.isReplica() == b.instance.isReplica()
         && a.instance.suggestedClusterAlias == b.instance.suggestedClusterAlias;
+}
+
+static void noteRole(const Server *before, Server &now)
+{
+    const InstanceKey &source = now.instance.replication.master;
+    Observation &seen = now.observation;
+    const bool isSame = before && (before->observation.valid() || !seen.valid())
+        && before->instance.replication.master == source && before->instance.readOnly == now.instance.readOnly;
+    seen.roleSince =
+        isSame && before->observation.roleSince != kNever ? before->observation.roleSince : seen.lastAnswered;
+    if (source.isValid())
+        seen.formerCluster.clear();
+    else if (before)
+        seen.formerCluster =
+            before->instance.replication.master.isValid() ? before->clusterName : before->observation.formerCluster;
 }
 
 Marks FleetState::marksOf(const InstanceKey &key) const
@@ -24,11 +40,18 @@ Marks FleetState::marksOf(const InstanceKey &key) const
     return marks;
 }
 
+QString FleetState::inheritedBy(const InstanceKey &key) const
+{
+    const ClusterRecordPtr record = m_records.value(key);
+    return record ? record->members.value(key).inheritedGtids : QString();
+}
+
 void FleetState::put(Server server, bool news)
 {
     const InstanceKey key = server.key();
     const ServerPtr before = m_servers.value(key);
     server.marks = marksOf(key);
+    server.instance.gtidInherited = inheritedBy(key);
     if (!before || !before->everSeen)
         server.observation = withRecordedFacts(server, {});
     if (before) {
@@ -36,8 +59,8 @@ void FleetState::put(Server server, bool news)
         server.depth = before->depth;
         server.isCoMaster = before->isCoMaster;
         server.ancestryUuid = before->ancestryUuid;
-        server.observation.origin = originAfter(*before, server, m_servers);
     }
+    noteRole(before.get(), server);
     if (!before)
         m_added.insert(key);
     if (!before || !sameShape(*before, server))
@@ -130,17 +153,39 @@ void FleetState::setMarks(FleetMarks marks)
         if (server && !m_added.contains(server->key()))
             m_stale.insert(server->clusterName);
     }
+    takeRecords(before.records);
     const bool hasSameHosts = before.virtualNames == m_marks.virtualNames;
     for (const InstanceKey &key : hasSameHosts ? differingKeys(before.marks, m_marks.marks).values() : keys())
         applyMarks(key);
 }
 
+void FleetState::takeRecords(const ClusterRecords &before)
+{
+    const QSet<QString> changed = differingKeys(before, m_marks.records);
+    for (const bool isNew : {false, true}) {
+        for (const QString &id : changed) {
+            const ClusterRecordPtr record = (isNew ? std::as_const(m_marks.records) : before).value(id);
+            for (const InstanceKey &key : record ? record->members.keys() : QList<InstanceKey>()) {
+                if (isNew)
+                    m_records.insert(key, record);
+                else if (m_records.value(key) == record)
+                    m_records.remove(key);
+                if (const ServerPtr server = m_servers.value(key); server && !m_added.contains(key))
+                    m_stale.insert(server->clusterName);
+                if (isNew)
+                    applyMarks(key);
+            }
+        }
+    }
+}
+
 void FleetState::applyMarks(const InstanceKey &key)
 {
     const ServerPtr held = m_servers.value(key);
-    if (!held || held->marks == marksOf(key))
+    if (!held || (held->marks == marksOf(key) && held->instance.gtidInherited == inheritedBy(key)))
         return;
     Server server = *held;
+    server.instance.gtidInherited = inheritedBy(key);
     server.marks = marksOf(key);
     server.observation = withRecordedFacts(server, held->marks.record->facts);
     if (isWritableMaster(*held) != isWritableMaster(server))
@@ -160,6 +205,7 @@ FleetState::Commit FleetState::commit()
     } else {
         place(QHash(m_servers), {}, commit);
     }
+    updateRelatives(commit);
     m_reshaped.clear();
     m_allDirty = false;
     m_added.clear();
@@ -168,8 +214,20 @@ FleetState::Commit FleetState::commit()
     FleetSnapshot snapshot;
     snapshot.clusters = m_clusters;
     snapshot.addresses = m_addresses;
+    snapshot.records = m_marks.records;
     commit.fleet = m_snapshots.make(std::move(snapshot), m_servers, std::exchange(m_changed, {}));
     return commit;
+}
+
+FleetPtr FleetState::commitWithRecords(Wall now)
+{
+    FleetPtr fleet = commit().fleet;
+    if (!m_marks.records.isEmpty())
+        return fleet;
+    FleetMarks marks = m_marks;
+    marks.records = updatedRecords(*fleet, now);
+    setMarks(marks);
+    return commit().fleet;
 }
 
 std::optional<QSet<QString>> FleetState::reshapedClusters() const
@@ -239,7 +297,9 @@ void FleetState::place(const QHash<InstanceKey, ServerPtr> &servers, const QHash
     }
     const QHash<QString, ClusterPtr> former = std::exchange(m_clusters, {});
     QSet<QString> differing;
-    for (Cluster &cluster : makeClusters(members, kept)) {
+    QList<Cluster> clusters = makeClusters(members, kept);
+    findFamilies(clusters);
+    for (Cluster &cluster : clusters) {
         const ClusterPtr made = std::make_shared<const Cluster>(std::move(cluster));
         const ClusterPtr before = former.value(made->name);
         // Only clusters that differ count as changed, so that a new shape of one tree does not cause hundreds to be analysed again.
@@ -247,7 +307,7 @@ void FleetState::place(const QHash<InstanceKey, ServerPtr> &servers, const QHash
             && before->domain == made->domain && before->formerNames == made->formerNames
             && before->formerNamesWithin == made->formerNamesWithin
             && before->successorCluster == made->successorCluster && before->aliasHolder == made->aliasHolder
-            && before->otherMasters == made->otherMasters;
+            && before->record == made->record && before->relatives == made->relatives;
         m_clusters.insert(made->name, same ? before : made);
         if (!same)
             differing.insert(made->name);
@@ -276,26 +336,83 @@ QList<Cluster> FleetState::makeClusters(const QHash<QString, QList<ServerPtr>> &
         cluster.successorCluster = it->size() == 1 ? successors.value(it.key()) : QString();
         cluster.aliasHolder = successors.contains(it.key()) ? QString() : aliasHolder(it.key(), it.value(), holders);
     }
-    findOtherMasters(clusters);
     return clusters;
+}
+
+/// That of its root. A root that has just been found, or has just got replicas, is no member yet.
+ClusterRecordPtr FleetState::recordOf(const Cluster &tree) const
+{
+    ClusterRecordPtr found = m_records.value(tree.master()->key());
+    for (const ServerPtr &server : found ? QList<ServerPtr>() : tree.servers) {
+        const ClusterRecordPtr record = m_records.value(server->key());
+        if (record && (!found || record->master == server->key()))
+            found = record;
+    }
+    return found;
+}
+
+void FleetState::findFamilies(QList<Cluster> &clusters)
+{
+    QHash<QString, QStringList> names;
+    for (const Cluster &tree : std::as_const(clusters)) {
+        if (tree.record)
+            names[familyOf(*tree.record)] << tree.name;
+    }
+    for (Cluster &tree : clusters) {
+        if (!tree.relatives.isEmpty() && (!tree.record || names.value(familyOf(*tree.record)).size() == 1))
+            tree = withRelatives(tree, {});
+    }
+    m_families = names.values();
+    m_families.removeIf([](const QStringList &family) { return family.size() == 1; });
+}
+
+void FleetState::updateRelatives(Commit &commit)
+{
+    for (const QStringList &family : std::as_const(m_families)) {
+        const auto isIn = [&family](const QSet<QString> &names) {
+            return std::ranges::any_of(family, [&names](const QString &name) { return names.contains(name); });
+        };
+        const auto isOutdated = [&](const QString &name) {
+            const ClusterPtr tree = m_clusters.value(name);
+            return std::ranges::any_of(tree->relatives,
+                                       [&](const ServerPtr &one) { return m_changed.contains(one->key()); });
+        };
+        if (!isIn(commit.changedClusters) && std::ranges::none_of(family, isOutdated) && m_stale.isEmpty())
+            continue;
+        QList<ClusterPtr> trees;
+        for (const QString &name : family)
+            trees << m_clusters.value(name);
+        const bool isNews = isIn(commit.news);
+        for (const ClusterPtr &tree : std::as_const(trees)) {
+            Cluster now = withRelatives(*tree, trees);
+            if (now.relatives == tree->relatives && now.otherMasters == tree->otherMasters)
+                continue;
+            if (isNews || now.otherMasters != tree->otherMasters)
+                commit.news.insert(now.name);
+            commit.changedClusters.insert(now.name);
+            m_clusters.insert(tree->name, std::make_shared<const Cluster>(std::move(now)));
+        }
+    }
 }
 
 /// An alias is stored under the master's name. During a switchover, record and topology change at different moments, and an election
 /// in a group changes no record. So a cluster without an alias has that of the member which was, or is becoming, its master.
-QString FleetState::aliasOf(const QString &name, const QList<ServerPtr> &servers) const
+QString FleetState::aliasOf(const Cluster &tree) const
 {
-    const auto root =
-        std::find_if(servers.cbegin(), servers.cend(), [](const ServerPtr &one) { return one->depth == 0; });
-    if (const QString own = m_marks.clusterAlias.value(name, name); own != name || root == servers.cend())
+    const QString &name = tree.name;
+    const auto root = std::ranges::find(tree.servers, 0, &Server::depth);
+    if (const QString own = m_marks.clusterAlias.value(name, name); own != name || root == tree.servers.cend())
         return own;
-    for (const ServerPtr &server : servers) {
+    for (const ServerPtr &server : tree.servers) {
         const QString key = server->key().toString();
         const QString alias = m_marks.clusterAlias.value(key, key);
         const bool isSameGroup =
             server->instance.belongsToGroup() && server->instance.group.id() == (*root)->instance.group.id();
+        const bool isOrWasMaster =
+            tree.record && (tree.record->master == server->key() || isFormerMaster(*tree.record, server->key()));
         if (alias != key
-            && (isSameGroup || m_marks.formerNames.value(key).contains(name)
-                || m_marks.formerNames.value(name).contains(key) || (*root)->observation.origin.clusterName == key))
+            && (isSameGroup || isOrWasMaster || m_marks.formerNames.value(key).contains(name)
+                || m_marks.formerNames.value(name).contains(key)))
             return alias;
     }
     return name;
@@ -357,7 +474,6 @@ Cluster FleetState::makeCluster(const QString &name, QList<ServerPtr> servers) c
               [](const ServerPtr &a, const ServerPtr &b) { return a->key() < b->key(); });
     Cluster cluster;
     cluster.name = name;
-    cluster.alias = aliasOf(name, servers);
     cluster.domain = m_marks.clusterDomain.value(name);
     cluster.formerNames = m_marks.formerNames.value(name);
     for (const ServerPtr &server : std::as_const(servers)) {
@@ -368,6 +484,8 @@ Cluster FleetState::makeCluster(const QString &name, QList<ServerPtr> servers) c
             cluster.outerNames << key;
     }
     cluster.servers = std::move(servers);
+    cluster.record = recordOf(cluster);
+    cluster.alias = aliasOf(cluster);
     return cluster;
 }
 

@@ -17,6 +17,7 @@ struct FleetMarks {
     QHash<QString, QString> aliasOverride;   ///< what a person called a cluster, by its name; clusterAlias has it too
     QHash<QString, QString> virtualNames;    ///< by host
     QHash<QString, QStringList> formerNames; ///< by cluster name
+    ClusterRecords records{};
     friend bool operator==(const FleetMarks &, const FleetMarks &) = default;
 };
 
@@ -48,6 +49,8 @@ public:
         QSet<QString> news; ///< those in which a server was put as news, or that have another shape, name or mark
     };
     Commit commit();
+    /// For a process without a service: if no cluster has a record, the fleet gets those that a service would store.
+    FleetPtr commitWithRecords(Wall now);
 
 private:
     /// The clusters that must be made again; nothing if that cannot be told from the trees alone.
@@ -58,7 +61,12 @@ private:
     void replaceChanged(Commit &commit);
     QList<Cluster> makeClusters(const QHash<QString, QList<ServerPtr>> &members,
                                 const QHash<QString, ClusterPtr> &kept) const;
-    QString aliasOf(const QString &name, const QList<ServerPtr> &servers) const;
+    QString inheritedBy(const InstanceKey &key) const;
+    void takeRecords(const ClusterRecords &before);
+    ClusterRecordPtr recordOf(const Cluster &tree) const;
+    void findFamilies(QList<Cluster> &clusters);
+    void updateRelatives(Commit &commit);
+    QString aliasOf(const Cluster &tree) const;
     Cluster makeCluster(const QString &name, QList<ServerPtr> servers) const;
     QHash<QString, QString> aliasHolders(const QHash<QString, QList<ServerPtr>> &members) const;
     QString aliasHolder(const QString &name, const QList<ServerPtr> &servers,
@@ -72,12 +80,14 @@ private:
     QHash<InstanceKey, InstanceKey> m_addresses;
     QHash<QString, ClusterPtr> m_clusters;
     FleetMarks m_marks;
-    QSet<InstanceKey> m_changed;  ///< added, replaced or removed
-    QSet<InstanceKey> m_added;    ///< those of m_changed that are in no cluster yet
-    QSet<InstanceKey> m_news;     ///< those of m_changed that are news
-    QSet<InstanceKey> m_reshaped; ///< those of m_changed that may change the shape of their tree
-    QSet<QString> m_stale;        ///< clusters that have lost a server or have other names
-    bool m_allDirty = false;      ///< a group has changed, so any tree may have
+    QHash<InstanceKey, ClusterRecordPtr> m_records; ///< by member
+    QList<QStringList> m_families;                  ///< the names of trees that are relatives
+    QSet<InstanceKey> m_changed;                    ///< added, replaced or removed
+    QSet<InstanceKey> m_added;                      ///< those of m_changed that are in no cluster yet
+    QSet<InstanceKey> m_news;                       ///< those of m_changed that are news
+    QSet<InstanceKey> m_reshaped;                   ///< those of m_changed that may change the shape of their tree
+    QSet<QString> m_stale;                          ///< clusters that have lost a server or have other names
+    bool m_allDirty = false;                        ///< a group has changed, so any tree may have
     SnapshotMaker m_snapshots;
 };
 

@@ -139,6 +139,18 @@ QStringList RaftLeadership::warnings() const
     return now->rivalWarnings + settingsDifferences(now->answering.value(0).report, reportsIn(*now));
 }
 
+/// An old node that is down applies the log when it is back.
+static QStringList oldMembersAfter(QStringList old, const RaftStatus &status)
+{
+    old.removeIf([&status](const QString &name) { return !status.members.contains(name); });
+    for (const Greeting &member : status.answering) {
+        old.removeAll(member.name);
+        if (!member.report.knowsRepairs)
+            old << member.name;
+    }
+    return old;
+}
+
 LeaderState RaftLeadership::state() const
 {
     const auto now = status();
@@ -153,11 +165,11 @@ LeaderState RaftLeadership::state() const
     state.isSuperseded = now->leaderTerm > lease->leaderTerm;
     if (now->isLeader() && now->term == lease->term && now->noQuorum.isEmpty())
         state.leadsUntil = lease->until;
+    state.allKnowRepairs = oldMembersAfter(*m_oldMembers.get(), *now).isEmpty();
     state.nodesWithoutRecords = now->members;
     for (const Greeting &member : now->answering) {
         if (member.name == now->name || obeysRecords(member.report))
             state.nodesWithoutRecords.removeAll(member.name);
-        state.allKnowRepairs = state.allKnowRepairs && member.report.knowsRepairs;
         state.agreeOnDurability =
             state.agreeOnDurability && hasSameDurability(now->answering.first().report, member.report);
         state.available << member.process;
@@ -199,6 +211,7 @@ QString RaftLeadership::whyNotLeading() const
 Status RaftLeadership::renew()
 {
     const auto now = status();
+    m_oldMembers.set(std::make_shared<const QStringList>(oldMembersAfter(*m_oldMembers.get(), *now)));
     followClock(*now);
     tell(*now);
     logNewWarnings(warnings());

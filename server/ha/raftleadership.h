@@ -92,6 +92,8 @@ private:
     const std::function<void()> m_wake;
     Published<std::optional<QSslConfiguration>> m_tls;
     Published<Lease> m_lease{std::make_shared<const Lease>()};
+    /// The members that were of version 0.10.0 or earlier when they last responded.
+    Published<QStringList> m_oldMembers{std::make_shared<const QStringList>()};
     std::shared_timed_mutex m_handover;     ///< held alone while the lead is handed over, and shared by commits
     std::atomic<Mono> m_wellAt{kNever};     ///< when this node last could lead, or did not have to
     std::atomic<bool> m_cannotStore{false}; ///< it leads, and has stored nothing for too long

@@ -15,13 +15,17 @@ namespace {
 
 using RecordChanges = Result<QList<RecordChange>>;
 
+using ClusterChanges = Result<QList<ClusterChange>>;
+
 /// The steps of a stage run in parallel, so the records may change between reading and writing.
-Status changeUntilStored(const DurabilityRecords &records, const std::function<RecordChanges()> &makeChanges)
+Status changeUntilStored(const DurabilityRecords &records, const std::function<RecordChanges()> &makeChanges,
+                         const std::function<ClusterChanges()> &changeCluster = {})
 {
     constexpr int kAttempts = 20;
     for (int attempt = 1;; ++attempt) {
         BATON_TRY(changes, makeChanges());
-        Status stored = changeRecords(records.decisions, records.originator, records.clock.wall(), changes);
+        BATON_TRY(clusters, changeCluster ? changeCluster() : ClusterChanges(QList<ClusterChange>()));
+        Status stored = changeRecords(records.decisions, records.originator, records.clock.wall(), changes, clusters);
         if (stored.ok() || stored.error().code != ErrorCode::Conflict || attempt == kAttempts)
             return stored;
     }
@@ -34,10 +38,22 @@ bool requiresSemiSync(const std::optional<DurabilityRecord> &record)
 
 } // namespace
 
-Status DurabilityRecords::storeMasterChange(const Plan &plan) const
+Status DurabilityRecords::storeMasterChange(const QString &uid, const Plan &plan) const
 {
+    const auto changeCluster = [&]() -> ClusterChanges {
+        BATON_TRY(stored, plans.clusterRecord(plan.clusterId));
+        const std::optional<ClusterRecord> &record = stored.record;
+        if (record && (record->plan == uid || record->master == plan.oldMaster))
+            return QList{
+                ClusterChange{stored, withPromotion(*record, uid, plan.successor, plan.isSwitch(), clock.wall())}};
+        if (record && plan.epoch < record->masterEpoch)
+            return Error{ErrorCode::Refused, u"%1 has become the master meanwhile"_s.arg(record->master.toString())};
+        return QList<ClusterChange>(); // the plan replaces a co-master, or a master that has a source
+    };
     const MasterChange change = masterChangeFrom(plan.masterChange);
-    return changeUntilStored(*this, [&]() -> RecordChanges {
+    const auto changeServers = [&]() -> RecordChanges {
+        if (plan.masterChange.isEmpty())
+            return QList<RecordChange>();
         BATON_TRY(from, plans.recordOf(plan.oldMaster));
         BATON_TRY(to, plans.recordOf(plan.successor));
         BATON_TRY(replaced, recordOfReplaced(from.record.durability, change));
@@ -50,19 +66,27 @@ Status DurabilityRecords::storeMasterChange(const Plan &plan) const
                 changes << withDurability(other, std::nullopt);
         }
         return changes;
-    });
+    };
+    return changeUntilStored(*this, changeServers, changeCluster);
 }
 
-Status DurabilityRecords::withdrawMasterChange(const Plan &plan) const
+Status DurabilityRecords::withdrawMasterChange(const QString &uid, const Plan &plan) const
 {
-    return changeUntilStored(*this, [&]() -> RecordChanges {
+    const auto changeCluster = [&]() -> ClusterChanges {
+        BATON_TRY(stored, plans.clusterRecord(plan.clusterId));
+        if (!stored.record || stored.record->plan != uid)
+            return QList<ClusterChange>();
+        return QList{ClusterChange{stored, withoutPromotion(*stored.record, plan.oldMaster)}};
+    };
+    const auto changeServers = [&]() -> RecordChanges {
         BATON_TRY(from, plans.recordOf(plan.oldMaster));
         const std::optional<DurabilityRecord> &record = from.record.durability;
-        if (!record || !record->successor.isValid())
+        if (!record || !record->successor.isValid() || plan.masterChange.isEmpty())
             return QList<RecordChange>();
         BATON_TRY(to, plans.recordOf(record->successor));
         return QList{withDurability(from, recordAfterRollback(*record)), withDurability(to, std::nullopt)};
-    });
+    };
+    return changeUntilStored(*this, changeServers, changeCluster);
 }
 
 bool DurabilityRecords::isMasterChangeStored(const Plan &plan) const

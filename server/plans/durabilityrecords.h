@@ -8,17 +8,17 @@
 
 namespace baton {
 
-/// Keeps the records of Plan::managedMasters while a plan runs. A value; any thread.
+/// Keeps the records of the cluster and of Plan::managedMasters while a plan runs. A value; any thread.
 struct DurabilityRecords {
     PlanLog &plans;
     DecisionLog &decisions;
     const Clock &clock;
     QString originator;
 
-    /// The step RecordAcknowledgers.
-    Status storeMasterChange(const Plan &plan) const;
+    /// Before the promotion: the successor is the cluster's master, in a new epoch. Under a policy, that is the step RecordAcknowledgers.
+    Status storeMasterChange(const QString &uid, const Plan &plan) const;
     /// The beginning of a rollback: the old master is the master again, and its successor has no record.
-    Status withdrawMasterChange(const Plan &plan) const;
+    Status withdrawMasterChange(const QString &uid, const Plan &plan) const;
     /// Whether the master change is stored, and not withdrawn. True in doubt.
     bool isMasterChangeStored(const Plan &plan) const;
     /// Stores what must be stored before the step changes its target. Returns whether that may be writable only with semi-sync.

@@ -1,22 +1,60 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What a runner does differently under a durability policy.
+// How a runner keeps the records of the cluster, and of its masters under a durability policy.
 #include "model/planning/changes/rebuilding.h"
 #include "server/core/log.h"
+#include "server/plans/clusterrecords.h"
 #include "server/plans/planrunner.h"
+#include "server/store/tables/clusterrecordtable.h"
 
 namespace baton {
 
 using namespace Qt::StringLiterals;
 
+/// Under a policy, the step RecordAcknowledgers has done that.
+Status PlanRunner::recordPromotion()
+{
+    const Plan &plan = m_result.plan;
+    if (!replacesMaster(plan) || !plan.masterChange.isEmpty() || plan.clusterId.isEmpty())
+        return Done{};
+    m_mayHaveRecordedPromotion = true;
+    return durability().storeMasterChange(m_uid, plan);
+}
+
+/// Asks the servers, unless it has just done so. Without the backend, a rollback runs only for a moment after the plan's last record.
+bool PlanRunner::isMasterAsPlanned()
+{
+    const Mono asked = m_records.clock.now();
+    if (m_isAbandoned || asked < m_masterTrustedUntil)
+        return !m_isAbandoned;
+    const Plan &plan = m_result.plan;
+    const std::optional<ClusterRecord> record = m_records.plans.clusterRecord(plan.clusterId).valueOr({}).record;
+    if (!record)
+        return true;
+    InstanceKey other = record->master;
+    if (record->plan == m_uid || plan.epoch >= record->masterEpoch) {
+        const CurrentMaster current =
+            askCurrentMaster(m_jobs, *record, plan.isChange() ? InstanceKey() : plan.oldMaster);
+        // A member that hangs must not delay each step.
+        m_masterTrustedUntil = m_records.clock.now() + 200ms + (m_records.clock.now() - asked);
+        if (current.isSettled() && !current.promoted.contains(plan.successor))
+            return true;
+        other = current.promoted.value(0, current.master);
+    }
+    m_isAbandoned = true;
+    m_result.errors.append(u"the rest is not rolled back, because %1 may be the master now"_s.arg(other.toString()));
+    note(m_result.errors.last());
+    return false;
+}
+
 /// Comes first in a rollback. Otherwise both servers could have the record of a master.
 bool PlanRunner::withdrawMasterChange(const QList<StepRecord> &done)
 {
-    if (std::ranges::none_of(done,
-                             [](const StepRecord &one) { return one.step.kind == StepKind::RecordAcknowledgers; }))
+    const auto records = [](const StepRecord &one) { return one.step.kind == StepKind::RecordAcknowledgers; };
+    if (m_isAbandoned || (!m_mayHaveRecordedPromotion && std::ranges::none_of(done, records)))
         return true;
-    const Status withdrawn = durability().withdrawMasterChange(m_result.plan);
+    const Status withdrawn = durability().withdrawMasterChange(m_uid, m_result.plan);
     if (withdrawn.ok())
         return true;
     m_handedOver = true;

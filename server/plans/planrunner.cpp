@@ -148,12 +148,22 @@ Execution PlanRunner::undo(const UnfinishedPlan &left)
     m_uid = left.uid;
     m_result = {};
     m_result.plan = left.plan;
-    m_result.errors.append(QStringLiteral("the former process ended before the point of no return"));
+    if (!m_isAbandoned)
+        m_result.errors.append(QStringLiteral("the former process ended before the point of no return"));
+    m_mayHaveRecordedPromotion = replacesMaster(left.plan);
     m_former = left.steps;
     const Heartbeat heartbeat(m_records.plans, left.uid);
     permitStatements();
     takeBack(left.steps);
     return concluded(false);
+}
+
+Execution PlanRunner::abandon(const UnfinishedPlan &left, const QString &why)
+{
+    m_isAbandoned = true;
+    Execution execution = undo(left);
+    execution.errors.prepend(why);
+    return execution;
 }
 
 /// Whether a step had no effect: it was refused, or could not even begin, because its server was not reached.
@@ -209,9 +219,10 @@ PlanRunner::Next PlanRunner::pass(int index)
 /// Asks whether the reason for the plan still holds, and takes everything back if not.
 bool PlanRunner::mayPassNoReturn(int index)
 {
-    const Status stands = m_delegate.isEnding()
-        ? Error{ErrorCode::Conflict, QStringLiteral("Baton is being stopped"), 0}
-        : m_delegate.stillStands();
+    Status stands = m_delegate.isEnding() ? Error{ErrorCode::Conflict, QStringLiteral("Baton is being stopped"), 0}
+                                          : m_delegate.stillStands();
+    if (stands.ok())
+        stands = recordPromotion();
     if (!stands.ok()) {
         m_result.errors.append(stands.error().message);
         note(QStringLiteral("Stopping before the point of no return: %1").arg(stands.error().message));

@@ -114,6 +114,8 @@ public:
     Execution finish(const UnfinishedPlan &left);
     /// Undoes a plan that a dead process left before its point of no return.
     Execution undo(const UnfinishedPlan &left);
+    /// Ends such a plan without changing a server, because somebody has changed the master meanwhile.
+    Execution abandon(const UnfinishedPlan &left, const QString &why);
 
 private:
     struct Ended {
@@ -153,7 +155,9 @@ private:
         return {m_records.plans, m_records.decisions, m_records.clock, m_records.originator};
     }
     DurabilityGuard guardOfUndo(const Step &undone) const;
+    Status recordPromotion();
     bool withdrawMasterChange(const QList<StepRecord> &done);
+    bool isMasterAsPlanned();
     Outcome submit(const Step &step, const Decision &decision);
     Status begin(StepRecord &record);
     Status recordBegin(const StepRecord &record);
@@ -201,6 +205,9 @@ private:
     Mailbox<Decision> m_unstored;    ///< see Execution::unstored
     Mailbox<StepRecord> m_unstoredSteps;
     Lessons m_lessons;
+    Mono m_masterTrustedUntil = kNever; ///< see isMasterAsPlanned()
+    bool m_mayHaveRecordedPromotion = false;
+    bool m_isAbandoned = false;      ///< the master is not the one that the plan knows
     QSet<InstanceKey> m_triedTwice;  ///< servers that did not respond during a step, and got a second attempt
     QList<InstanceKey> m_unprepared; ///< servers that get no new master, because a step before that failed
 };

@@ -87,7 +87,7 @@ StepOutcome PlanRunner::keepRecord(const Step &step)
             submit(step, carryNamesOver(m_records.originator, now, m_result.plan, step.other.toString())),
             step.other.toString());
     case StepKind::RecordAcknowledgers: {
-        const Status stored = durability().storeMasterChange(m_result.plan);
+        const Status stored = durability().storeMasterChange(m_uid, m_result.plan);
         return {stored, stored.ok() ? QStringLiteral("recorded") : stored.error().message};
     }
     case StepKind::HoldTraffic: return m_delegate.holdTraffic(step);

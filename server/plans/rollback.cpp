@@ -8,6 +8,7 @@
 #include "server/core/log.h"
 #include "server/plans/planrunner.h"
 #include "server/plans/repairrecords.h"
+#include "server/store/tables/clusterrecordtable.h"
 
 namespace baton {
 
@@ -85,8 +86,18 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
         complete = false;
         return;
     }
-    const StepOutcome outcome =
-        undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan), guardOfUndo(record.step));
+    // Somebody may finish the promotion while a replica of the candidate takes its time to stop.
+    const bool leavesCandidate = record.step.kind == StepKind::PointTo && replacesMaster(m_result.plan)
+        && record.step.other == m_result.plan.successor;
+    StepOutcome outcome =
+        leavesCandidate && isMasterAsPlanned() ? stopBeforeUndo(m_jobs, record.step) : StepOutcome{Done{}, {}};
+    if (!isMasterAsPlanned()) {
+        complete = false;
+        m_unrestored.prepend(record);
+        return;
+    }
+    if (outcome.status.ok())
+        outcome = undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan), guardOfUndo(record.step));
     if (was == StepState::Started)
         resumeOthers(record);
     note(undoLine(record.step, outcome.text));
@@ -109,8 +120,13 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
 /// The plan stays open if that cannot be stored. The leader then tries its steps again, and comes here again.
 void PlanRunner::recordLeftovers(bool isSuccessful)
 {
-    const Repairs repairs = repairsAfter(
+    Repairs repairs = repairsAfter(
         {m_result.plan, isSuccessful, m_former + m_done, m_unrestored, m_result.left, m_records.clock.wall()});
+    const bool hasNewEpoch = !repairs.isEmpty() && isSuccessful && replacesMaster(m_result.plan);
+    const StoredCluster cluster =
+        hasNewEpoch ? m_records.plans.clusterRecord(m_result.plan.clusterId).valueOr({}) : StoredCluster();
+    for (PendingRepair &repair : repairs)
+        repair.epoch = !hasNewEpoch ? m_result.plan.epoch : cluster.record ? cluster.record->epoch : 0;
     const RepairRecords records{m_records.plans, m_records.decisions, m_records.clock, m_records.originator};
     const Status stored = records.add(repairs);
     if (stored.ok())

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/demotedmasters.h"
 
+#include "model/membership/memberidentity.h"
 #include "model/planning/repair/repairneeds.h"
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
@@ -84,7 +85,8 @@ DemotedMasters::Wish DemotedMasters::wishFor(const Cluster &cluster, const Serve
     if (!isOurs)
         m_replaced.remove(key);
     const bool demoted = isOurs && !server.instance.group.isMember()
-        && (handedOver || m_replaced.contains(key) || isLostInRecovery(server.marks) || isFenced(server.marks));
+        && (handedOver || m_replaced.contains(key) || isLostInRecovery(server.marks) || isFenced(server.marks))
+        && !(answers && isStranger(cluster, server));
     const auto harmless = m_harmless.constFind(key);
     if (!demoted) {
         // The mark of its recovery may be read later than the answer that showed it to be harmless, so that is remembered for a while.

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Makes demoted masters read-only, and counts the transactions that only they have.
+#include "model/durability/serverrecord.h"
 #include "model/gtid/divergence.h"
 #include "model/gtid/gtidset.h"
 #include "model/gtid/transactions.h"
+#include "model/membership/relatives.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/singlemaster.h"
@@ -12,6 +14,7 @@
 #include "server/mysql/dialect.h"
 #include "server/mysql/logs/errantlogs.h"
 #include "server/mysql/servererror.h"
+#include "server/plans/clusterrecords.h"
 #include "server/plans/durabilityrecords.h"
 #include "server/plans/repairrecords.h"
 #include "server/recovery/recoverer.h"
@@ -23,6 +26,7 @@
 #include "server/steps/writes/endwriting.h"
 #include "server/steps/writes/startupreadonly.h"
 #include "server/steps/writes/writegate.h"
+#include "server/store/tables/clusterrecordtable.h"
 
 namespace baton {
 
@@ -173,6 +177,9 @@ Result<WritingEnded> Recoverer::close(const Server &demoted, Session &link, cons
         if (isReadOnly || !isWrittenAbove(demoted.key()) || wasPromotedLast(demoted.key()))
             return WritingEnded{demoted.instance, QStringLiteral("left as it is"), false};
     }
+    BATON_CHECK(link.open());
+    if (!isFenced(demoted.marks) && isMasterAgain(demoted.key()))
+        return WritingEnded{demoted.instance, QStringLiteral("left as it is"), false};
     const auto fence = [&] {
         return endWriting(link, demoted.instance, m_parts.connect(demoted.key(), withShortTimeout(settings->link)),
                           settings->policy.useSuperReadOnly, inTheWay);
@@ -284,6 +291,19 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
         logError(QStringLiteral("Cannot record \"%1\": %2").arg(message, outcome.message));
 }
 
+/// Whether a person has switched back to an old master. While the new one is known to take writes, no question delays the fence.
+bool Recoverer::isMasterAgain(const InstanceKey &key) const
+{
+    const FleetPtr fleet = m_parts.watch.fleet();
+    const ClusterPtr cluster = fleet->clusterOf(key);
+    if (!cluster || !cluster->record || !isFormerMaster(*cluster->record, key))
+        return false;
+    if (const ServerPtr master = fleet->find(cluster->record->master); master && isWritableMaster(*master))
+        return false;
+    ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
+    return askCurrentMaster(jobs, *cluster->record).mayHavePassedTo(key) && !isPromotionInDoubt(key);
+}
+
 /// Whether the master of its cluster takes writes now. Also true when that one does not answer, or has been replaced.
 bool Recoverer::isWrittenAbove(const InstanceKey &key) const
 {
@@ -315,7 +335,7 @@ void Recoverer::reopen(const InstanceKey &key) const
     ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
     constexpr Duration kBudget = 5s;
     const ClusterPtr cluster = clusterOf(key);
-    QList<Peer> peers = cluster ? peersBelow(*cluster, key) : QList<Peer>();
+    QList<Peer> peers = cluster ? peersOf(*cluster, key) : QList<Peer>();
     // A candidate whose response was lost may be writable.
     for (Peer &peer : peers)
         peer.mustRespond = true;
@@ -382,8 +402,21 @@ std::optional<Recovery> Recoverer::endedRecoveryOf(const InstanceKey &key) const
     return recovery;
 }
 
+/// Its entry in the stored record, if that says that it was the master once. An adoption leaves no recovery that would tell.
+std::optional<ClusterMember> Recoverer::formerMasterEntry(const InstanceKey &key) const
+{
+    const ClusterPtr cluster = clusterOf(key);
+    if (!cluster || !cluster->record)
+        return std::nullopt;
+    const ClusterRecord record =
+        m_parts.plans.clusterRecord(cluster->record->id).valueOr({}).record.value_or(*cluster->record);
+    return isFormerMaster(record, key) ? std::optional(record.members.value(key)) : std::nullopt;
+}
+
 bool Recoverer::wasReplacedLast(const InstanceKey &key) const
 {
+    if (formerMasterEntry(key))
+        return true;
     if (const std::optional<Recovery> last = lastRecoveryOf(key))
         return last->oldMaster == key;
     // Records are kept for some days only; after that the topology tells.
@@ -395,7 +428,8 @@ bool Recoverer::wasReplacedLast(const InstanceKey &key) const
 
 bool Recoverer::standsReplaced(const InstanceKey &key) const
 {
-    if (!wasReplacedLast(key))
+    const std::optional<ClusterMember> entry = formerMasterEntry(key);
+    if (entry ? entry->standing != MemberStanding::OldMaster : !wasReplacedLast(key))
         return false;
     const std::optional<Recovery> last = lastRecoveryOf(key);
     // orchestrator's recoveries have no plan, and it records no rejoin: importedHistory() has decided on those.
@@ -417,7 +451,7 @@ bool Recoverer::wasPromotedLast(const InstanceKey &key) const
     if (m_parts.plans.isBeingPromoted(key).valueOr(false))
         return true;
     const std::optional<Recovery> last = lastRecoveryOf(key);
-    return last && last->successor == key;
+    return last && last->successor == key && !formerMasterEntry(key);
 }
 
 } // namespace baton

@@ -4,7 +4,6 @@
 
 #include "model/planning/failover/planners.h"
 #include "server/steps/writes/disabledevents.h"
-#include "server/store/tables/serverrecordtable.h"
 
 #include <thread>
 
@@ -57,15 +56,6 @@ FailoverQuestions questionsOf(const Failover &failover, bool replacesMaster)
 }
 
 } // namespace
-
-Status checkShowsRecord(PlanLog &plans, const Cluster &cluster, const InstanceKey &failed)
-{
-    const ServerPtr shown = cluster.find(failed);
-    if (shown && !shown->marks.record->durability && plans.recordOf(failed).valueOr({}).record.durability)
-        return Error{ErrorCode::Conflict,
-                     QStringLiteral("the durability policy of %1 has only just begun").arg(failed.toString())};
-    return Done{};
-}
 
 void lookAtSuccessor(ServerJobs &jobs, PlanDelegate &delegate, const Policy &policy, Execution &execution)
 {

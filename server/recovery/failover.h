@@ -36,7 +36,4 @@ Execution runFailover(const PlanRecords &records, ServerJobs &jobs, const Failov
 /// Notes what is wrong on a new master: scheduled events that are off, commits that hang. The latter count as an error, too.
 void lookAtSuccessor(ServerJobs &jobs, PlanDelegate &delegate, const Policy &policy, Execution &execution);
 
-/// The fleet shows a new record a moment after it is stored. A plan from before that would ignore the durability policy.
-Status checkShowsRecord(PlanLog &plans, const Cluster &cluster, const InstanceKey &failed);
-
 } // namespace baton

@@ -75,17 +75,6 @@ QStringList followersBeside(const Cluster &before, const Cluster &now, const Ins
     return more;
 }
 
-/// Adds what other clusters tell: former masters that take writes, and a server that has replaced this master already.
-void lookElsewhere(const FleetPtr &fleet, const Cluster &cluster, const InstanceKey &master, FailoverTerms &terms)
-{
-    terms.writersElsewhere = formerMastersWriting(*fleet, cluster);
-    if (const ServerPtr successor = successorOf(*fleet, master))
-        terms.replacedBy = successor->key();
-    else
-        terms.replacedBy = formerReplicaWithMore(*fleet, cluster, master);
-    terms.unseenReplica = unseenFormerReplica(*fleet, master);
-}
-
 /// Why a recovery begins, and what it is to do.
 QStringList reasonsFor(const Finding &finding, const Plan &forecast)
 {
@@ -266,9 +255,13 @@ Recoverer::Forecast Recoverer::forecast(const Planner &planner, const Finding &f
     FailoverTerms terms;
     terms.successor = order ? order->successor : InstanceKey{};
     terms.acceptsLoss = order && order->acceptsLoss;
-    lookElsewhere(fleet, tree, finding.key(), terms);
-    Result<Plan> plan =
-        leanPlan(planner.plan(everybody, finding.key(), policy, PlanPhase::Whole, terms), hooksFor(order));
+    if (const ServerPtr successor = baton::successorOf(*fleet, finding.key()))
+        terms.replacedBy = successor->key();
+    const ServerPtr failed = members.find(finding.key());
+    const Status mayAct = failed && !order ? checkMayActOn(members, *failed) : Status(Done{});
+    Result<Plan> plan = mayAct.ok()
+        ? leanPlan(planner.plan(everybody, finding.key(), policy, PlanPhase::Whole, terms), hooksFor(order))
+        : mayAct.error();
     return {planner, policy, hooksFor(order), std::move(everybody), std::move(tree), std::move(terms), std::move(plan)};
 }
 
@@ -282,7 +275,23 @@ Result<Plan> Recoverer::preview(const Finding &finding, const ClusterPtr &judged
     return forecast(*planner, finding, failed ? askedSince(*failed, judged) : judged, settings()->policy, order).plan;
 }
 
-RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &judged, Mono admitted,
+/// A master can fail before the leader has stored the record of its cluster.
+static ClusterPtr withRecord(const ClusterPtr &tree, const InstanceKey &failed, const RecoveryParts &parts)
+{
+    if (tree->record)
+        return tree;
+    parts.recordClusters();
+    const ClusterPtr now = parts.watch.fleet()->clusterOf(failed);
+    if (!now || !now->record)
+        return tree;
+    Cluster recorded = *tree;
+    recorded.record = now->record;
+    recorded.relatives = now->relatives;
+    recorded.otherMasters = now->otherMasters;
+    return std::make_shared<const Cluster>(std::move(recorded));
+}
+
+RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &tree, Mono admitted,
                                const std::function<void(const InstanceKey &, bool)> &demoted,
                                const std::optional<RecoveryOrder> &order)
 {
@@ -291,6 +300,7 @@ RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &judged
     const Planner *planner = recoveryPlanner(finding.code);
     if (!planner)
         return {false, false, {Gate::NotActionable, toString(finding.code), {}}};
+    const ClusterPtr judged = withRecord(tree, finding.key(), m_parts);
     const ServerPtr failed = judged->find(finding.key());
     if (!order && finding.code == AnalysisCode::NoWriteableMasterStructureWarning && isMeantToBeClosed(failed)) {
         FailoverTerms closed;
@@ -306,8 +316,6 @@ RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &judged
                 {Gate::EvidenceLacking,
                  QStringLiteral("%1 was found to replicate from it, too").arg(more.join(u", ")),
                  {}}};
-    if (const Status shown = checkShowsRecord(m_parts.plans, *cluster, finding.key()); !shown.ok())
-        return {false, false, {Gate::EvidenceLacking, shown.error().message, {}}};
     Forecast known = forecast(*planner, finding, cluster, settings->policy, order);
     if (known.plan.ok() && order && !order->confirmed.isEmpty() && order->confirmed != known.plan->hash())
         return {false,
@@ -389,10 +397,8 @@ Result<Plan> Recoverer::planAgain(ServerJobs &jobs, const Finding &finding, Fore
     // After this, a plan that promotes no server does not check again whether the failure still stands.
     if (!known.planner.replacesMaster && !finding.facts.lastCheckValid)
         BATON_CHECK(stillStands(finding, admitted));
-    BATON_CHECK(checkShowsRecord(m_parts.plans, known.everybody, finding.key()));
     FailoverTerms &terms = known.terms;
     terms.lessons = lessons;
-    lookElsewhere(m_parts.watch.fleet(), known.tree, finding.key(), terms);
     terms.before = &known.everybody;
     return leanPlan(known.planner.plan(probeConcerned(jobs, known.everybody, finding), finding.key(), known.policy,
                                        PlanPhase::AfterCheckpoint, terms),
@@ -422,6 +428,8 @@ Status Recoverer::closeBefore(const InstanceKey &master,
 Cluster Recoverer::probeConcerned(ServerJobs &jobs, const Cluster &cluster, const Finding &finding)
 {
     Cluster fresh = cluster;
+    for (ServerPtr &relative : fresh.relatives)
+        relative = m_parts.watch.fleet()->servers.value(relative->key(), relative);
     const QList<ServerPtr> concerned = concernedBy(cluster, finding);
     const std::vector<Result<Look>> looks = lookAtLogsToo(jobs, concerned);
     for (size_t i = 0; i < looks.size(); ++i) {
@@ -495,7 +503,7 @@ static bool isStillMaster(const Recovery &recovery, const RecoveryParts &parts)
     parts.watch.awaitSeen(recovery.replicas, parts.clock.now());
     const ClusterPtr cluster = parts.watch.fleet()->clusterOf(recovery.oldMaster);
     const ServerPtr master = cluster ? cluster->find(recovery.oldMaster) : nullptr;
-    return !master || checkNotReplaced(*cluster, *master).ok();
+    return !master || checkMayActOn(*cluster, *master).ok();
 }
 
 /// Makes the final records: what came of the recovery, and which servers are lost. A recovery

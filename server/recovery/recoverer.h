@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/membership/clusterrecord.h"
 #include "model/planning/failover/planners.h"
 #include "server/core/events.h"
 #include "server/discovery/fleetwatch.h"
@@ -35,6 +36,7 @@ struct RecoveryParts {
     QString nodeToken;
     ServerJobs::Connect connect = ServerJobs::connectLink;      ///< to the servers
     std::function<void(const InstanceKey &)> awaitWithdrawal{}; ///< see Failover
+    std::function<void()> recordClusters = [] {}; ///< returns when the fleet has the records of new clusters
 };
 
 /// The kind of plan that restarts one receiver to test the master, as it is stored.
@@ -104,8 +106,6 @@ public:
     /// Notes that a server has taken over from a master. Until its next answer the fleet shows it as a replica; it is to be replaced as a master
     /// if it dies before that.
     void noteAsMaster(const InstanceKey &successor) const;
-    /// The same for servers that another node has promoted, and that died before this one saw that. Reads the backend.
-    void noteMissedPromotions() const;
     /// Finishes or undoes a plan that a dead process left. The plan must have been claimed. True when it was taken back here.
     bool resume(const UnfinishedPlan &found);
     /// Claims a plan before it is executed; false when this process executes it already. release() ends the claim. Any thread.
@@ -144,7 +144,9 @@ private:
     void noteReceiverTest(const InstanceKey &replica, const Status &restarted, bool wasConnected) const;
     ServerPtr asNow(const InstanceKey &key) const;
     Status endGivenUpRequests(const InstanceKey &key, Session &link) const;
+    bool isMasterAgain(const InstanceKey &key) const;
     bool isWrittenAbove(const InstanceKey &key) const;
+    std::optional<ClusterMember> formerMasterEntry(const InstanceKey &key) const;
     std::optional<Recovery> lastRecoveryOf(const InstanceKey &key) const;
     std::optional<Recovery> endedRecoveryOf(const InstanceKey &key) const;
     void note(const QString &uid, const QString &message) const;

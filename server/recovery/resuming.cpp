@@ -6,9 +6,11 @@
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/singlemaster.h"
 #include "server/core/log.h"
+#include "server/plans/clusterrecords.h"
 #include "server/recovery/recoverer.h"
 #include "server/steps/writes/handover.h"
 #include "server/steps/writes/writegate.h"
+#include "server/store/tables/clusterrecordtable.h"
 
 #include <algorithm>
 
@@ -113,6 +115,7 @@ enum class Course {
     Finish,
     RollBack,
     SpareCandidate, ///< it has taken over beside another master: only the other servers are rolled back
+    Abandon,        ///< somebody has changed the master, so no server is changed
 };
 
 /// Also decides whom the plan asks on its way. The record alone does not tell: the former process may have rolled back without recording
@@ -152,6 +155,26 @@ Course courseOf(ServerJobs &jobs, UnfinishedPlan &left, const DurabilityRecords 
     return Course::Finish;
 }
 
+/// A plan that has not promoted its candidate yet can still be rolled back, if the master that somebody has chosen is the old one.
+Course checkedAgainstRecord(Course course, ServerJobs &jobs, const UnfinishedPlan &left, PlanLog &plans,
+                            const FleetSnapshot &fleet)
+{
+    const Plan &plan = left.plan;
+    const std::optional<ClusterRecord> record = plans.clusterRecord(plan.clusterId).valueOr({}).record;
+    if (course != Course::Finish || !record)
+        return course;
+    if (record->plan != left.uid && plan.epoch < record->masterEpoch)
+        return Course::Abandon;
+    const CurrentMaster current = askCurrentMaster(jobs, *record);
+    if (current.isSettled() || current.promoted == QList{plan.successor})
+        return course;
+    const Peer candidate{plan.successor, false, true};
+    const Result<Instance> now = askPeer(jobs, candidate);
+    const bool mayRollBack = current.promoted == QList{plan.oldMaster} && now.ok() && now->isReplica()
+        && !hasTakenOver(jobs, left, candidate, *now, fleet, true);
+    return mayRollBack ? Course::RollBack : Course::Abandon;
+}
+
 /// Prepares the plan for its course. Returns whether to finish it.
 Result<bool> takeCourse(Course course, UnfinishedPlan &left, const DurabilityRecords &records)
 {
@@ -163,16 +186,20 @@ Result<bool> takeCourse(Course course, UnfinishedPlan &left, const DurabilityRec
             return one.step.target == plan.successor && isServerStep(one.step.kind);
         });
     }
-    if (course == Course::Finish && !plan.masterChange.isEmpty() && !records.isMasterChangeStored(plan)) {
+    if (course != Course::Finish || !replacesMaster(plan))
+        return course == Course::Finish;
+    if (!plan.masterChange.isEmpty()) {
+        if (records.isMasterChangeStored(plan))
+            return true;
         // It is too late to ask for a proof, and the new master may have committed without acknowledgements.
         MasterChange change = masterChangeFrom(plan.masterChange);
         change.needsProof = false;
         if (change.to.phase == DurabilityPhase::Protected)
             change.to.phase = DurabilityPhase::Unconfirmed;
         left.plan.masterChange = toJson(change);
-        BATON_CHECK(records.storeMasterChange(plan));
     }
-    return course == Course::Finish;
+    BATON_CHECK(records.storeMasterChange(left.uid, plan));
+    return true;
 }
 
 /// Whether a server that was copied anew was found whole, so that it only remains to attach it.
@@ -231,23 +258,6 @@ void Recoverer::noteAsMaster(const InstanceKey &successor) const
     m_parts.watch.probeSoon({successor});
 }
 
-void Recoverer::noteMissedPromotions() const
-{
-    constexpr Duration kRecent = 1h; // later, operators may have changed more than the records tell
-    constexpr Duration kClocksDiffer = 1s;
-    const Wall now = m_parts.clock.wall();
-    const FleetPtr fleet = m_parts.watch.fleet();
-    for (const ServerPtr &server : fleet->servers) {
-        const Observation &seen = server->observation;
-        if (seen.failingSince == kNever || !server->instance.isReplica() || now - seen.lastSeenWall > kRecent
-            || fleet->clusterOf(server->key())->replicasOf(server->key()).isEmpty())
-            continue;
-        const auto at = m_parts.plans.becameMasterAt(server->key(), seen.lastSeenWall - kClocksDiffer).valueOr({});
-        if (at && !m_parts.plans.wasAttachedSince(server->key(), *at).valueOr(true))
-            noteAsMaster(server->key());
-    }
-}
-
 bool Recoverer::resume(const UnfinishedPlan &found)
 {
     const std::optional<UnfinishedPlan> claimed = claimUnfinished(m_parts.plans, found.uid);
@@ -260,16 +270,20 @@ bool Recoverer::resume(const UnfinishedPlan &found)
     }
     ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
     const DurabilityRecords durability{m_parts.plans, m_parts.decisions, m_parts.clock, m_parts.nodeHost};
-    const Result<bool> finishes =
-        takeCourse(courseOf(jobs, left, durability, *m_parts.watch.fleet()), left, durability);
+    const FleetPtr fleet = m_parts.watch.fleet();
+    const Course course =
+        checkedAgainstRecord(courseOf(jobs, left, durability, *fleet), jobs, left, m_parts.plans, *fleet);
+    const Result<bool> finishes = takeCourse(course, left, durability);
     if (!finishes.ok()) {
         logError(QStringLiteral("Cannot finish \"%1\" yet: %2").arg(left.plan.summary, finishes.error().message));
         return false;
     }
     const bool passed = *finishes;
-    logWarning(
-        QStringLiteral("A former process left \"%1\" unfinished; %2")
-            .arg(left.plan.summary, passed ? QStringLiteral("finishing it") : QStringLiteral("rolling it back")));
+    const bool isAbandoned = course == Course::Abandon;
+    const QString what = passed ? QStringLiteral("finishing it")
+        : isAbandoned           ? QStringLiteral("it is given up, because somebody has changed the master since")
+                                : QStringLiteral("rolling it back");
+    logWarning(QStringLiteral("A former process left \"%1\" unfinished; %2").arg(left.plan.summary, what));
     Finding finding = findingOf(left.recovery, left.plan.oldMaster);
     finding.description = QStringLiteral("Resumed: %1").arg(left.plan.summary);
     takeClusterFacts(finding.facts, left.plan, settings()->policy);
@@ -282,7 +296,9 @@ bool Recoverer::resume(const UnfinishedPlan &found)
     RecoveryDelegate delegate(recovery, finding, m_parts.hooks, m_parts.decisions, m_parts.clock, {},
                               left.plan.order.command);
     PlanRunner runner(records(), jobs, settings()->policy, delegate);
-    const Execution execution = passed ? runner.finish(left) : runner.undo(left);
+    const Execution execution = passed ? runner.finish(left)
+        : isAbandoned                  ? runner.abandon(left, what)
+                                       : runner.undo(left);
     if (execution.handedOver)
         return false;
     if (execution.undone && hasRejoined(left))
@@ -292,7 +308,7 @@ bool Recoverer::resume(const UnfinishedPlan &found)
         return !passed;
     }
     settle(left.recovery, execution, finding, m_parts.hooks);
-    return !passed;
+    return !passed && !isAbandoned;
 }
 
 } // namespace baton

@@ -569,6 +569,19 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
     return step.kind == StepKind::Clone && outcome.status.ok() ? cloneFrom(jobs, step, options, deadline) : outcome;
 }
 
+StepOutcome stopBeforeUndo(ServerJobs &jobs, const Step &step)
+{
+    return within(jobs, step.target, kUndoBudget, [step](ServerJob &job) -> StepOutcome {
+        job.channel = step.channel;
+        if (const Status looked = job.lookWithLock(); !looked.ok())
+            return failed(looked.error());
+        if (job.instance.replication.master != step.other || holdsUnfinished(job))
+            return {Done{}, {}};
+        const StepOutcome stopped = released(job, [&] { return ended(stopThreads(job), {}); });
+        return isRefusedForBackup(stopped.status) ? StepOutcome{Done{}, {}} : stopped;
+    });
+}
+
 StepOutcome undoStep(ServerJobs &jobs, const Step &step, const QJsonObject &prior, const QList<Peer> &peers,
                      const DurabilityGuard &guard)
 {

@@ -79,4 +79,7 @@ bool canBeTakenBack(StepKind kind);
 /// The error about a step whose effect stays.
 QString describeLasting(const Step &step);
 
+/// For a step that has moved a replica: stops its replication, so that the undo does not have to wait for a long statement.
+StepOutcome stopBeforeUndo(ServerJobs &jobs, const Step &step);
+
 } // namespace baton

@@ -37,6 +37,7 @@ baton_add_library(baton_store
     recoveries/planhistory.cpp
     recoveries/plantable.cpp
     tables/pooltable.cpp
+    tables/clusterrecordtable.cpp
     tables/serverrecordtable.cpp
     purgebatch.cpp
     recoveries/recoverycodec.cpp

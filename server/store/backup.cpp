@@ -138,15 +138,15 @@ Result<TableLoad> beginTableLoad(Database &database, const QJsonObject &head)
     return TableLoad{table, rows};
 }
 
-/// A replica may have been promoted since the backup. Its origin then keeps Baton from giving its former cluster a second master.
-/// Backups of earlier versions have no cluster names.
+/// A replica may have been promoted since the backup. Its former cluster keeps it a member even if the backup has no records of
+/// clusters. The earliest backups have no cluster names either.
 Status loadServer(Database &database, const QJsonArray &row, Wall now)
 {
     const InstanceKey key{row.at(0).toString(), row.at(1).toString().toInt()};
     const QString cluster = row.at(2).toString();
     BATON_CHECK(InstanceTable(database).addStubs({key}));
     const bool wasReplica = !cluster.isEmpty() && cluster != key.toString();
-    return wasReplica ? saveOrigin(database, key, {cluster, now}) : Status(Done{});
+    return wasReplica ? saveFormerCluster(database, key, cluster, now) : Status(Done{});
 }
 
 Status loadRow(Database &database, const TableLoad &load, const QJsonArray &row, Wall now)

@@ -22,7 +22,7 @@ bool isStoredRecently(const Server &stored, const Server &newer, qsizetype fleet
     const auto isHealthy = [](const Server &one) { return one.observation.valid() && !one.observation.partial; };
     const Duration age = newer.observation.lastCheckedWall - stored.observation.lastCheckedWall;
     return isLargeFleet(fleetSize) && age > Duration::zero() && age < std::min<Duration>(fleetSize * 500us, 3500ms)
-        && isHealthy(stored) && isHealthy(newer) && stored.observation.origin == newer.observation.origin
+        && isHealthy(stored) && isHealthy(newer) && stored.observation.formerCluster == newer.observation.formerCluster
         && hasOnlyMoved(stored, newer);
 }
 

@@ -8,11 +8,13 @@
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/repair/repairplan.h"
+#include "model/planning/singlemaster.h"
 #include "model/planning/switchover/heldtraffic.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/readonlyrights.h"
 #include "server/core/log.h"
+#include "server/plans/clusterrecords.h"
 #include "server/plans/repairrecords.h"
 #include "server/recovery/recoveryrecord.h"
 #include "server/recovery/traffichold.h"
@@ -20,6 +22,7 @@
 #include "server/steps/sessions/clientsessions.h"
 #include "server/steps/writes/disabledevents.h"
 #include "server/usecases/changedelegate.h"
+#include "server/usecases/concernedservers.h"
 #include "server/usecases/missingaccounts.h"
 
 #include <QUuid>
@@ -105,43 +108,6 @@ ChangeEnd endOf(const RequestedChange &change)
     return end;
 }
 
-/// Servers that may have moved since they were last seen: replicas that this server and its master report, replicas known below it,
-/// the cluster's masters and their direct replicas, and the servers that took over from this one or from its master.
-QList<InstanceKey> neighboursOf(const FleetSnapshot &fleet, const InstanceKey &key)
-{
-    QList<InstanceKey> replicas;
-    for (const ServerPtr &server : {fleet.find(key), masterOf(fleet, key)}) {
-        for (const InstanceKey &replica : server ? server->instance.replicas : QList<InstanceKey>())
-            replicas << fleet.keyOf(replica);
-    }
-    for (const ServerPtr &replica : fleet.replicasOf(key)) // for a server that cannot report them
-        replicas << replica->key();
-    for (const ServerPtr &server : clusterAround(fleet, key).servers) {
-        if (server->instance.replication.master.host.isEmpty() || server->depth <= 1)
-            replicas << server->key();
-    }
-    const ServerPtr server = fleet.find(key);
-    for (const ServerPtr &successor :
-         {successorOf(fleet, key), server ? successorOfMaster(fleet, *server) : ServerPtr()}) {
-        if (successor)
-            replicas << successor->key();
-    }
-    return replicas;
-}
-
-/// The servers whose replication account the plan reads. If one has just failed, another one is chosen.
-QList<InstanceKey> accountHoldersOf(const Plan &plan)
-{
-    QList<InstanceKey> keys;
-    for (const Stage &stage : plan.stages) {
-        for (const Step &step : stage.steps) {
-            if (step.kind == StepKind::Attach)
-                keys << step.by;
-        }
-    }
-    return keys;
-}
-
 /// Which sessions would be in the way of a switch now, and which accounts could write to the old master after it.
 QStringList warningsOfMaster(ServerJobs &jobs, const InstanceKey &master, bool isForced, bool movesEvents)
 {
@@ -220,6 +186,8 @@ Result<Plan> TopologyChanges::planFor(const FleetSnapshot &fleet, const ChangeOr
         BATON_TRY(last, m_parts.plans.lastMoveOf(fleet.keyOf(order.server)));
         return planUndo(fleet, last, order, policy);
     };
+    if (const ServerPtr server = order.orderer == Orderer::Person ? nullptr : fleet.find(order.server))
+        BATON_CHECK(checkMayActOn(clusterAround(fleet, server->key()), *server));
     BATON_TRY(plan, planned());
     QStringList proxies;
     if (m_parts.traffic && plan.isSwitch()) {
@@ -246,6 +214,9 @@ Result<Plan> TopologyChanges::planNow(ServerJobs &jobs, const ChangeOrder &order
         concerned << fleet.keyOf(order.server) << fleet.keyOf(order.destination);
         if (withNeighbours)
             concerned << neighboursOf(fleet, order.server);
+        if (plan.ok()
+            && (order.orderer == Orderer::Person ? order.command == u"set-writeable" : !plan->stages.isEmpty()))
+            concerned << possibleMasters(fleet, order.server);
         // It may respond again: MySQL blocks probes for up to a second while it switches semi-sync off.
         if (!plan.ok() && plan.error().reason.code == u"unreachable" && order.orderer == Orderer::Person)
             concerned << InstanceKey::parse(plan.error().reason.args.value(0)).valueOr({});
@@ -531,6 +502,8 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     // The new master may be dead. Its failover can begin once this plan is closed, and must know which replicas have moved.
     if (execution.successful && plan.successor.isValid() && !execution.errors.isEmpty())
         m_parts.lookAgain(changedBy(plan));
+    if (end.status.ok() && plan.order.command == u"set-writeable" && plan.order.orderer == Orderer::Person)
+        end.status = noteNamedMaster(jobs, plan.order.server, policy);
     if (!execution.handedOver)
         close(uid, ended);
     record(end);
@@ -542,6 +515,23 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     jobs.endSessions(); // one may hold a lock that the other process waits for
     claim.release();    // with raft this process may be the next leader, too
     return awaitEnd(uid).valueOr(end);
+}
+
+/// With set-writeable, a person ends a doubt about the master.
+Status TopologyChanges::noteNamedMaster(ServerJobs &jobs, const InstanceKey &server, const Policy &policy)
+{
+    FleetSnapshot fleet = *m_parts.fleet();
+    QSet<InstanceKey> asked;
+    lookAt(jobs, possibleMasters(fleet, server) << server, fleet, asked);
+    const ServerPtr named = fleet.find(server);
+    const std::optional<RecordUpdate> update =
+        named ? updateAfterNaming(clusterAround(fleet, named->key()), *named, m_parts.clock.wall()) : std::nullopt;
+    const ClusterRecordWriter writer{m_parts.plans, m_parts.decisions, m_parts.clock, m_parts.nodeHost};
+    const Status stored = update ? writer.changeMaster(*update, fleet, policy) : Status(Done{});
+    return stored.ok()
+        ? stored
+        : stored.error().within(
+            QStringLiteral("%1 is writable, but not recorded as the master; try again").arg(server.toString()));
 }
 
 /// The leading node would take back a plan that stays open.

@@ -45,6 +45,7 @@ private:
     ChangeEnd run(ServerJobs &jobs, PlanClaim &claim, const QString &uid, const Plan &plan, const Policy &policy,
                   bool isConfirmed);
     void close(const QString &uid, const TakeoverEnd &end);
+    Status noteNamedMaster(ServerJobs &jobs, const InstanceKey &server, const Policy &policy);
     void record(const ChangeEnd &end);
 
     const ChangeParts m_parts;

@@ -22,6 +22,7 @@ MarkingPolicy markingPolicy(const Settings &settings)
     policy.poolExpiry = std::chrono::minutes(settings.instancePoolExpiryMinutes);
     policy.fuzzyPoolHosts = settings.supportFuzzyPoolHostnames;
     policy.defaultPort = int(settings.defaultInstancePort);
+    policy.seeds = settings.discoverySeeds;
     policy.destinations = destinationsOf(settings);
     policy.keyValuePrefix = settings.kvClusterMasterPrefix;
     if (!policy.keyValuePrefix.endsWith(u'/'))

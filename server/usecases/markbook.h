@@ -28,6 +28,7 @@ struct MarkingPolicy {
     int defaultPort = 3306;                                   ///< DefaultInstancePort
     QString keyValuePrefix = QStringLiteral("mysql/master/"); ///< KVClusterMasterPrefix, ends with a slash
     QList<DestinationSpec> destinations{};
+    QStringList seeds{};                               ///< DiscoverySeeds
     Duration tokenUse = std::chrono::seconds(60);      ///< AccessTokenUseExpirySeconds
     Duration tokenExpiry = std::chrono::minutes(1440); ///< AccessTokenExpiryMinutes
 };

@@ -5,9 +5,11 @@
 #include "server/core/log.h"
 #include "server/publishing/destinations.h"
 #include "server/publishing/servernameindex.h"
+#include "server/store/raft/storecommands.h"
 #include "server/store/tables/accesstokentable.h"
 #include "server/store/tables/instancecolumns.h"
 #include "server/store/tables/keyvaluetable.h"
+#include "server/store/tables/serverrecordtable.h"
 
 #include <QJsonArray>
 
@@ -191,11 +193,39 @@ Result<QList<InstanceKey>> Marking::untag(const QString &by, const InstanceKey &
     return result[u"ended"].toBool() ? QList<InstanceKey>{key} : QList<InstanceKey>{};
 }
 
+/// Without this, a server that is discovered again before the leader has missed it would still be a member.
+Status Marking::leaveClusters(const QString &by, const QList<InstanceKey> &servers)
+{
+    ClusterRecordTable table(m_database);
+    BATON_TRY(records, table.readAll());
+    QList<ClusterChange> changes;
+    for (const ClusterRecordPtr &record : std::as_const(records)) {
+        if (std::ranges::none_of(servers, [&record](const InstanceKey &key) { return record->members.contains(key); }))
+            continue;
+        BATON_TRY(stored, table.read(record->id));
+        changes << ClusterChange{stored, stored.record ? withoutMembers(*stored.record, servers) : std::nullopt};
+    }
+    return changeRecords(m_log, by, m_clock.wall(), {}, changes);
+}
+
 Status Marking::forget(const QString &by, const InstanceKey &key)
 {
+    (void)leaveClusters(by, {key}); // if that fails, so does the rest, or the leader does it
     BATON_CHECK(decide(decision::forget(by, m_clock.wall(), key), {key, {}, QStringLiteral("by: %1").arg(by)},
                        ErrorCode::NotFound));
-    return Done{};
+    // Otherwise it would be an old master again when it is discovered with another job.
+    return statusOf(m_log.submit(decision::endDowntime(by, m_clock.wall(), key, kLostInRecovery.toString())));
+}
+
+QString Marking::warningOfSeed(const InstanceKey &key) const
+{
+    const MarkingPolicy policy = m_book.policy();
+    for (const QString &seed : policy.seeds) {
+        if (InstanceKey::parse(seed, policy.defaultPort).valueOr({}) == key)
+            return QStringLiteral("Remove \"%1\" from DiscoverySeeds, or Baton discovers it again at its next start.")
+                .arg(seed);
+    }
+    return {};
 }
 
 Result<int> Marking::forgetCluster(const QString &by, const QString &clusterName)

@@ -77,6 +77,8 @@ public:
     Status setClusterAlias(const QString &by, const QString &clusterName, const QString &alias);
     /// NotFound for an unknown server.
     Status forget(const QString &by, const InstanceKey &key);
+    /// For a server that is forgotten: what to do about its entry in DiscoverySeeds. Empty without one.
+    QString warningOfSeed(const InstanceKey &key) const;
     /// How many servers it had.
     Result<int> forgetCluster(const QString &by, const QString &clusterName);
 
@@ -101,6 +103,8 @@ private:
     Result<Downtime> span(const QString &owner, const QString &reason, Duration duration) const;
     Result<QList<KeyValue>> rowsThatResume(const Cluster &cluster) const;
     Result<std::optional<PublishedMaster>> entryOf(const Cluster &cluster, const PublishedMasters &recorded) const;
+
+    Status leaveClusters(const QString &by, const QList<InstanceKey> &servers);
 
     Database &m_database;
     DecisionLog &m_log;

@@ -3,6 +3,7 @@
 #include "server/usecases/pausing.h"
 
 #include "model/analysis/gate.h"
+#include "model/membership/clusterrecord.h"
 #include "model/text/printable.h"
 #include "server/store/tables/pausetable.h"
 #include "server/usecases/marking.h"
@@ -74,8 +75,8 @@ Result<QList<KeyValue>> Marking::rowsThatResume(const Cluster &cluster) const
 {
     BATON_TRY(pauses, PauseTable(m_database).pauses(m_clock.wall()));
     QList<KeyValue> rows;
-    for (const ServerPtr &server : cluster.servers) {
-        if (pauses.contains(server->key()))
+    for (const ServerPtr &server : cluster.servers + cluster.relatives) {
+        if (pauses.contains(server->key()) && (cluster.find(server->key()) || memberOf(cluster, server->key())))
             rows << PauseTable::pauseRow(server->key(), std::nullopt);
     }
     return rows;

@@ -130,6 +130,7 @@ QList<BackgroundTask> Services::backgroundTasks()
         {u"repairs"_s, Lead, routine(admitted(repairer))},
         {u"semi-sync"_s, Lead, routine(admitted(semiSync))},
         {u"durability"_s, Lead, admitted(durability)},
+        {u"cluster records"_s, Lead, routine([this](bool) { keepClusters(); })},
         {u"server records"_s, Lead, routine(recordingFacts(*this))},
         {u"source lists"_s, Lead, routine(admitted(sourceLists))},
         {u"scheduled events"_s, Lead, routine(admitted(eventMover))},

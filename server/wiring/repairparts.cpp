@@ -80,6 +80,32 @@ Repairer::Parts Services::repairParts(const QString &nodeHost)
                 return hasDamagedRelayLog(job);
             }};
 }
+
+ClusterKeeper::Parts Services::clusterParts(const QString &nodeHost)
+{
+    return {clock,
+            database,
+            watch,
+            plans,
+            decisionLog,
+            nodeHost,
+            [this] { (void)backendSync.catchUp({}); },
+            [this](const InstanceKey &master) { dispatcher.replaced(master, false); },
+            [this](const InstanceKey &master) { recoverer.noteAsMaster(master); }};
+}
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
+
+void Services::keepClusters()
+{
+    if (discovers && admit(AutoAction::Durability, {}) && storesClusters())
+        clusterKeeper.tick();
+}
+
+Result<bool> Services::importHistory(const QString &nodeHost)
+{
+    BATON_TRY(hasPromotions, importPromotions(database, {plans, decisionLog, clock, nodeHost}));
+    BATON_TRY(hasRecoveries, importOrchestratorHistory(database, decisionLog, nodeHost, clock));
+    return hasPromotions || hasRecoveries;
+}
 
 } // namespace baton

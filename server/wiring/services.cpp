@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/wiring/services.h"
 
-#include "server/background/housekeeping/historyimport.h"
 #include "server/config/accountresolver.h"
 #include "server/core/log.h"
 #include "server/core/randomtoken.h"
@@ -127,7 +126,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , recoverer({clock, watch, serverWork, settings.of(recoverer, operationLink, tlsRequirements),
                  settings.of(recoverer, &Settings::policy), hooks, plans, planClaims, recoveries, audit, decisionLog,
                  events, self.host, self.token, environment.connect,
-                 [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); }})
+                 [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); }, [this] { keepClusters(); }})
     , demotedMasters(clock, recoverer)
     , brake({clock, database, decisionLog, events, self.host, [this] { return watch.fleet(); }},
             settings.of(brake, &Settings::policy))
@@ -175,12 +174,26 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
           clock, serverWork, [this] { return watch.fleet(); },
           [this](const InstanceKey &key, const WriteTrouble &trouble) { watch.noteWriting(key, trouble); },
           settings.of(writeWatch, writeWatching, tlsRequirements, environment.connect))
-    , backendSync({clock, leadership, instances, decisions, recoveries, plans, audit, decisionLog, store, watch,
-                   monitor, events, settings.of(backendSync, backendSyncRules), self, discovers,
+    , backendSync({clock,
+                   leadership,
+                   instances,
+                   decisions,
+                   recoveries,
+                   plans,
+                   audit,
+                   decisionLog,
+                   store,
+                   watch,
+                   monitor,
+                   events,
+                   settings.of(backendSync, backendSyncRules),
+                   self,
+                   discovers,
                    [this](const QList<UnfinishedPlan> &left) { dispatcher.resume(left); },
                    [this](bool hasBackend, bool leads) { tasks.tick(hasBackend, leads); },
                    [this] { return failoverTrials.refusing(); },
-                   [this, host = self.host] { return importOrchestratorHistory(database, decisionLog, host, clock); }})
+                   [this, host = self.host] { return importHistory(host); },
+                   [this] { return storesClusters(); }})
     , follower(backendSync, watch, events)
     , marking(database, decisionLog, clock, settings.of(marking, markingPolicy),
               [this](const Decision &decision, const AuditEntry &entry) { follower.decided(decision, entry); })
@@ -237,6 +250,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                   [this] { return leadership.state().agreeOnDurability; }, [this] { (void)backendSync.catchUp({}); }},
                  settings.of(durability, repairing, tlsRequirements, environment.connect),
                  settings.of(durability, &Settings::policy))
+    , clusterKeeper(clusterParts(self.host), settings.of(clusterKeeper, &Settings::policy))
     , isolationFence(isolationParts(), settings.of(isolationFence, &Settings::policy))
     , missingReplicas(settings.of(missingReplicas, &Settings::discoverByShowSlaveHosts))
     , topologyRecorder(database, clock, settings.of(topologyRecorder, recordsKept))

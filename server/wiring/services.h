@@ -10,6 +10,7 @@
 #include "server/background/checks/writewatch.h"
 #include "server/background/housekeeping/analysislog.h"
 #include "server/background/housekeeping/backendsync.h"
+#include "server/background/housekeeping/clusterkeeper.h"
 #include "server/background/housekeeping/identitysync.h"
 #include "server/background/housekeeping/maintenancejobs.h"
 #include "server/background/housekeeping/markfollower.h"
@@ -146,6 +147,7 @@ struct Services final : public ConfigurationReload {
     Repairer repairer;
     SemiSyncKeeper semiSync;
     DurabilityKeeper durability;
+    ClusterKeeper clusterKeeper;
     IsolationFence isolationFence;
     SilentReplicaLog silentReplicas;
     MissingReplicaLog missingReplicas;
@@ -171,6 +173,8 @@ struct Services final : public ConfigurationReload {
     TaskScheduler tasks;
     bool listens = true; ///< false: no HTTP API. Set before start().
     bool running = false;
+    /// See BackendSyncParts.
+    bool storesClusters() const { return !isShadow && leadership.state().allKnowRepairs; }
 
 private:
     Result<QStringList> applyReading(const ConfigurationReading &reading);
@@ -182,6 +186,9 @@ private:
     std::unique_ptr<Session> routineLink(const InstanceKey &key) const;
     bool admits(AutoAction action, const InstanceKey &key) const;
     IsolationFence::Parts isolationParts();
+    ClusterKeeper::Parts clusterParts(const QString &nodeHost);
+    void keepClusters();
+    Result<bool> importHistory(const QString &nodeHost);
     Repairer::Parts repairParts(const QString &nodeHost);
     MasterPublisher::Parts publisherParts(const QString &nodeHost);
     JobRunner::Parts jobParts(const QString &nodeHost);

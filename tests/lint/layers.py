@@ -10,8 +10,8 @@ from .sources import Problem, Source
 RANKS = {"core": 0, "config": 1, "store": 2, "mysql": 2, "discovery": 3, "publishing": 3, "ha": 4, "steps": 5, "plans": 6,
          "recovery": 7, "usecases": 8, "background": 9, "api": 9, "cli": 9, "client": 8, "agents": 10, "main": 11}
 # A directory of model/ may include only those before it.
-MODEL_ORDER = ("base", "api", "text", "binlog", "topology", "gtid", "durability", "analysis", "planning", "json", "publishing", "jobs",
-               "readiness", "doctor", "assessment", "drains")
+MODEL_ORDER = ("base", "api", "text", "binlog", "topology", "gtid", "durability", "membership", "analysis", "planning", "json",
+               "publishing", "jobs", "readiness", "doctor", "assessment", "drains")
 MODEL_EXCEPTIONS = "tests/lint/modelorder.txt"
 INCLUDE = re.compile(r'^\s*#\s*include\s+"([^"]+)"')
 SYSTEM_INCLUDE = re.compile(r"^\s*#\s*include\s+<([^>]+)>")

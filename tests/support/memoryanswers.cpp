@@ -129,7 +129,7 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
         return placeAfter((source != nullptr ? passedIn(*source, has, server) : 0) + int(isInNext));
     };
     const bool lacksRelayLogInfo = link.isDamaged && server.isMariaDb() && !link.hasPositions;
-    const QString file = link.hasPositions ? u"binlog.000001"_s : u""_s;
+    const QString file = link.hasPositions ? (source != nullptr ? *source : server).logName() : u""_s;
     const GtidSet received = server.executed.united(link.retrieved);
     const bool isApplied = link.relayLog.isEmpty();
     const bool applies = link.applier != Thread::Stopped;
@@ -338,8 +338,8 @@ Answer setGlobal(MemoryServer &server, const QString &name, const QString &value
     const auto variable = server.variables.find(name);
     if (variable == server.variables.end())
         return refused(kUnknownVariable, u"Unknown system variable '%1'"_s.arg(name));
-    const auto condition = matched(u"^IF\\(@@GLOBAL.server_id = (\\d+), 'ON'"_s, value);
-    if (condition.hasMatch() && condition.captured(1).toUInt() != server.serverId)
+    const auto condition = matched(u"^IF\\(@@GLOBAL.server_(?:id|uuid) = '?([-\\w]+)'?, 'ON'"_s, value);
+    if (const QString id = condition.captured(1); !id.isEmpty() && id != server.uuid && id.toUInt() != server.serverId)
         return done();
     const QString set = condition.hasMatch() ? u"ON"_s : value;
     const bool closes = name.endsWith(u"read_only"_s) && (set == u"ON" || set == u"1");
@@ -427,7 +427,7 @@ ResultSet globalStatus(const MemoryServer &server, const Neighbours &others)
             {u"Rpl_semi_sync_%1_no_tx"_s.arg(side), QString::number(server.unacknowledgedCommits)},
             {inWordsOf(server, u"Rpl_semi_sync_replica_status"_s), server.link.acknowledges ? u"ON"_s : u"OFF"_s}};
     if (server.isMariaDb())
-        values << Cells{{u"Binlog_snapshot_file"_s, u"binlog.000001"_s},
+        values << Cells{{u"Binlog_snapshot_file"_s, server.logName()},
                         {u"Binlog_snapshot_position"_s, placeAfter(server.log.size() - server.waiting.size())}};
     if (server.isGaleraNode)
         values << Cells{{u"wsrep_cluster_state_uuid"_s, server.uuid},
@@ -456,7 +456,7 @@ Answer show(const MemoryServer &server, const Neighbours &others, const QString 
     if (statement == QLatin1StringView(words.replicaStatus))
         return done(replicaStatus(server, others.source));
     if (statement == QLatin1StringView(words.logStatus))
-        return done(row({{u"File"_s, u"binlog.000001"_s}, {u"Position"_s, placeAfter(server.log.size())}}));
+        return done(row({{u"File"_s, server.logName()}, {u"Position"_s, placeAfter(server.log.size())}}));
     if (statement == QLatin1StringView(words.replicaHosts)) {
         QList<ResultSet::Row> rows;
         for (const MemoryServer *replica : others.replicas)

@@ -88,6 +88,7 @@ struct MemoryServer {
     bool runs = true;
     Mono started = kNever;
     int restarts = 0;
+    QString logName() const { return QStringLiteral("binlog.%1").arg(restarts + 1, 6, 10, QChar(u'0')); }
     bool hangs = false;          ///< accepts questions, and does not answer them
     bool hasPower = true;        ///< without, it hangs until it is started
     bool isCutFromBaton = false; ///< only that link is down

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/clusterfence.h"
 
+#include "model/membership/relatives.h"
 #include "model/planning/singlemaster.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/groups.h"
-#include "model/topology/otherwriters.h"
 #include "model/topology/restoredservers.h"
 
 namespace baton {
@@ -30,7 +30,7 @@ QList<ServerPtr> fenceOldMasters(const Change &change, const Cluster &cluster)
 {
     QList<ServerPtr> fenced;
     QList<InstanceKey> others;
-    for (const ServerPtr &old : writableOldMasters(change.fleet, cluster)) {
+    for (const ServerPtr &old : writableOldMasters(cluster)) {
         if (!answersNow(*old).ok() || old->marks.inMaintenance) {
             others << old->key();
             continue;
@@ -40,7 +40,7 @@ QList<ServerPtr> fenceOldMasters(const Change &change, const Cluster &cluster)
                                     OnFailure::Abort);
         fenced << old;
     }
-    for (const InstanceKey &key : otherWriters(change.fleet, cluster)) {
+    for (const InstanceKey &key : otherWriters(cluster)) {
         if (!others.contains(key) && !fenced.contains(change.fleet.find(key)))
             others << key;
     }
@@ -111,8 +111,8 @@ Status unfenceCluster(const Change &change)
     fenced.removeIf([](const ServerPtr &one) { return !isFenced(one->marks) && !wasFencedAtBackup(one->marks); });
     if (fenced.isEmpty())
         return cannotPlan(u"not-fenced", QStringLiteral("cluster %1 is not fenced"), {clusterNameOf(cluster)});
-    BATON_CHECK(checkNotReplaced(cluster, *cluster.master()));
-    change.writer.plan().peers = peersBelow(cluster, cluster.master()->key());
+    BATON_CHECK(checkIsMaster(cluster, *cluster.master()));
+    change.writer.plan().peers = peersOf(cluster, cluster.master()->key());
     change.writer.plan().peers.removeIf([&](const Peer &peer) { return fenced.contains(cluster.find(peer.key)); });
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Forget it"), true);

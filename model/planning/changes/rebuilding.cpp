@@ -7,13 +7,13 @@
 #include "model/gtid/divergence.h"
 #include "model/gtid/missingtransactions.h"
 #include "model/gtid/transactions.h"
+#include "model/membership/relatives.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/drainedservers.h"
-#include "model/topology/lineage.h"
 #include "model/topology/skippedtransactions.h"
 
 #include <algorithm>

@@ -5,6 +5,7 @@
 #include "model/gtid/divergence.h"
 #include "model/gtid/gtidset.h"
 #include "model/gtid/transactions.h"
+#include "model/membership/clusterrecord.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/repair/repairplan.h"
@@ -131,7 +132,10 @@ ServerPtr successorOf(const FleetSnapshot &fleet, const InstanceKey &former)
 {
     ServerPtr best;
     qsizetype most = 0;
+    const ClusterPtr own = fleet.clusterOf(former);
     for (const ClusterPtr &known : fleet.clusters) {
+        if (own && known->record && (!own->record || familyOf(*own->record) != familyOf(*known->record)))
+            continue; // it is no member there
         for (const ClusterPtr &cluster : known->formerNamesWithin.isEmpty() ? QList{known} : withFedTrees(known)) {
             const ServerPtr master = cluster->master();
             if (!master || master->key() == former || cluster->servers.size() <= most
@@ -142,18 +146,6 @@ ServerPtr successorOf(const FleetSnapshot &fleet, const InstanceKey &former)
         }
     }
     return best;
-}
-
-QStringList formerMastersWriting(const FleetSnapshot &fleet, const Cluster &cluster)
-{
-    QStringList writers;
-    for (const QString &name : cluster.formerNames) {
-        const auto key = InstanceKey::parse(name);
-        const ServerPtr former = key.ok() ? fleet.find(*key) : nullptr;
-        if (former && !cluster.find(former->key()) && answersNow(*former).ok() && !former->instance.readOnly)
-            writers << former->key().toString();
-    }
-    return writers;
 }
 
 ServerPtr successorOfMaster(const FleetSnapshot &fleet, const Server &replica)

@@ -31,7 +31,4 @@ InstanceKey accountHolder(const FleetSnapshot &fleet, const ServerPtr &master, c
 /// lacks.
 Status rejoin(const Change &change);
 
-/// Former masters of the cluster that are in another cluster now, answer and take writes.
-QStringList formerMastersWriting(const FleetSnapshot &fleet, const Cluster &cluster);
-
 } // namespace baton

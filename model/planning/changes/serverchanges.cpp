@@ -6,6 +6,8 @@
 #include "model/gtid/divergence.h"
 #include "model/gtid/gtidset.h"
 #include "model/gtid/transactions.h"
+#include "model/membership/currentmaster.h"
+#include "model/membership/relatives.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/changes/singlestep.h"
@@ -18,8 +20,6 @@
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/groups.h"
-#include "model/topology/lineage.h"
-#include "model/topology/otherwriters.h"
 #include "model/topology/restoredservers.h"
 
 namespace baton {
@@ -432,18 +432,22 @@ void warnOfMissingTransactions(const Change &change, const Cluster &cluster)
 
 Status makeWriteable(const Change &change)
 {
-    BATON_CHECK(checkMayBeWritable(change));
+    const Cluster cluster = clusterAround(change.fleet, change.server->key());
+    const CurrentMaster current = currentMaster(cluster);
+    const bool endsDoubt = change.order.orderer == Orderer::Person && !current.isSettled()
+        && (current.promoted.isEmpty() ? QList{current.master} : current.promoted).contains(change.server->key());
+    BATON_CHECK(endsDoubt ? notFenced(*change.server) : checkMayBeWritable(change));
     if (change.fleet.replicasOf(change.server->key()).isEmpty()) // otherwise somebody has made it a master
         BATON_CHECK(checkIsNotPartlyRebuilt(*change.server));
-    const Cluster cluster = clusterAround(change.fleet, change.server->key());
-    const Status isOnlyMaster = checkNotReplaced(cluster, *change.server);
+    const Status isOnlyMaster = endsDoubt ? Status(Done{}) : checkMayActOn(cluster, *change.server);
     if (change.order.orderer != Orderer::Person) {
-        BATON_CHECK(isOnlyMaster);
-        change.writer.plan().peers = peersBelow(cluster, change.server->key());
+        BATON_CHECK(checkIsMaster(cluster, *change.server));
+        BATON_CHECK(checkMajority(cluster, *change.server));
+        change.writer.plan().peers = peersOf(cluster, change.server->key());
     } else if (!isOnlyMaster.ok()) {
         change.writer.plan().warn(isOnlyMaster.error());
     } else {
-        for (const InstanceKey &other : otherWriters(change.fleet, cluster))
+        for (const InstanceKey &other : otherWriters(cluster))
             change.writer.plan().warn(
                 u"split-brain", QStringLiteral("%1 accepts writes too, so there will be two masters (split brain)"),
                 {other.toString()});

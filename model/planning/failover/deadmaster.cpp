@@ -454,7 +454,7 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
     plan.successor = c.successor->key();
     plan.successorAlias = c.successor->instance.alias;
     plan.replicas = accountReplicas(c);
-    plan.peers = peersBelow(c.cluster, c.failed->key());
+    plan.peers = peersOf(c.cluster, c.failed->key());
     plan.knownLoss = std::max(c.lost, c.more.transactions);
     if (!isOnlyFed(c))
         plan.unknownLoss = c.last.isManaged ? whyUnproven(c) : c.last.doubt;
@@ -536,7 +536,8 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
         terms.successor = other->key();
     BATON_CHECK(checkBinlogsAreFiles(cluster));
     BATON_CHECK(notFenced(*server));
-    BATON_CHECK(checkNotReplaced(cluster, *server));
+    // From its first promotion on, the record has this plan's candidate as the master.
+    BATON_CHECK(phase == PlanPhase::Whole ? checkIsMaster(cluster, *server) : checkMayActOn(cluster, *server));
     // The failover of a master that was writable, and that no other server had replaced, adds no writer.
     const bool mayAddWriter = server->instance.readOnly || newMasterAtBackup(server->marks).isValid();
     if (mayAddWriter && phase == PlanPhase::Whole && !terms.acceptsLoss)
@@ -556,6 +557,8 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
         if (server->instance.readOnly)
             BATON_CHECK(checkHasNoSuccessor(failed, terms.replacedBy));
         BATON_CHECK(checkNoReplicaTakesWrites(cluster, *server, *c.successor));
+        if (!durabilityOf(*server) || server->instance.readOnly) // otherwise the policy's record tells who has more
+            BATON_CHECK(checkDetachedHaveNoMore(cluster, *server, QList{c.successor} + c.replicas));
     }
     c.donor = successor.donor;
     c.lost = successor.lost;

@@ -29,14 +29,11 @@ struct FailoverTerms {
     InstanceKey successor;
     bool acceptsLoss = false; ///< an operator accepts the loss of transactions
     Lessons lessons{};
-    /// Former masters of the cluster that are in another cluster now and take writes: an operator went back to one of them.
-    QStringList writersElsewhere{};
     InstanceKey replacedBy{}; ///< the server that took over from the master and is in another cluster now
     bool isMeantSo = false; ///< an operator made the master read-only (set-read-only), and it has taken no writes since
     /// The cluster as it was before the failover changed it: replication threads that were stopped then stay stopped. Null: the cluster
     /// that the plan is made for.
     const Cluster *before = nullptr;
-    InstanceKey unseenReplica{}; ///< a replica in a restored backup that has not responded since
 };
 
 /// A replica's standing as successor.

@@ -4,6 +4,7 @@
 
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
+#include "model/membership/memberidentity.h"
 #include "model/planning/acknowledgersteps.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/completehistory.h"
@@ -36,17 +37,19 @@ Error replaced(const QString &name)
                       {name});
 }
 
-Status checkAfterRestore(const Server &master, const FailoverTerms &terms)
+/// A restored backend knows only the names of its servers until they respond.
+Status checkAfterRestore(const Cluster &cluster, const Server &master)
 {
     const DurabilityRecord *record = durabilityOf(master);
-    if (record ? !record->isRestored : !terms.unseenReplica.isValid())
+    const auto unseen = std::ranges::find(cluster.relatives, false, &Server::everSeen);
+    const bool hasUnseen = unseen != cluster.relatives.cend() && master.observation.closing.seen == kNever;
+    if (record ? !record->isRestored : !hasUnseen)
         return Done{};
     return cannotPlan(
         u"restored",
         QStringLiteral(
             "Baton's records were restored, and %2 may have been promoted since they were saved. If %1 is still the master: set-writeable -i %1"),
-        {master.key().toString(),
-         terms.unseenReplica.isValid() ? terms.unseenReplica.toString() : QStringLiteral("another server")});
+        {master.key().toString(), hasUnseen ? (*unseen)->key().toString() : QStringLiteral("another server")});
 }
 
 /// A person may have replaced the master before Baton knew the cluster. Then only the alias connects the two.
@@ -80,12 +83,17 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
                           {name, master.instance.replication.master.toString()});
     if (!master.instance.readOnly)
         return cannotPlan(u"writable", QStringLiteral("%1 accepts writes"), {name});
-    if (!terms.writersElsewhere.isEmpty())
+    QList<ServerPtr> oldMasters = cluster.relatives;
+    oldMasters.removeIf([&cluster](const ServerPtr &one) {
+        return !cluster.formerNames.contains(one->key().toString()) || !one->observation.valid()
+            || one->instance.readOnly || isStranger(cluster, *one);
+    });
+    if (!oldMasters.isEmpty())
         return cannotPlan(
             u"old-master-writable",
             QStringLiteral("%1 accepts writes, which was the master before %2; if %2 is to be the master, "
                            "make %1 read-only first: set-read-only -i %1"),
-            {terms.writersElsewhere.first(), name});
+            {oldMasters.first()->key().toString(), name});
     BATON_CHECK(checkHasNoSuccessor(master.key(), terms.replacedBy));
     if (terms.isMeantSo)
         return cannotPlan(
@@ -99,8 +107,10 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
                                "make %1 read-only first: set-read-only -i %1"),
                 {other->key().toString(), name});
     }
-    BATON_CHECK(checkNotReplaced(cluster, master));
-    BATON_CHECK(checkAfterRestore(master, terms));
+    BATON_CHECK(checkIsMaster(cluster, master));
+    BATON_CHECK(checkDetachedHaveNoMore(cluster, master, {cluster.find(master.key())}));
+    BATON_CHECK(checkAfterRestore(cluster, master));
+    BATON_CHECK(checkMajority(cluster, master));
     return checkHasSentTransactions(cluster, master);
 }
 
@@ -251,7 +261,7 @@ Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &m
     Plan plan = planBegun(cluster, kNonWriteableKind);
     plan.oldMaster = plan.successor = master;
     plan.successorAlias = server->instance.alias;
-    plan.peers = peersBelow(cluster, master);
+    plan.peers = peersOf(cluster, master);
     if (const QString why = whyLossIsHidden(cluster, *server); !why.isEmpty())
         plan.unknownLoss = why;
     PlanWriter writer(plan);

@@ -7,8 +7,7 @@
 
 namespace baton {
 
-// Plans that keep a master which answers, and mend what keeps it from taking writes. Of `terms` they only use writersElsewhere, replacedBy
-// and isMeantSo.
+// Plans that keep a master which answers, and mend what keeps it from taking writes. Of `terms` they only use replacedBy and isMeantSo.
 
 /// Makes a master writeable that is read-only although no server took over from it.
 Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &master, const Policy &policy,

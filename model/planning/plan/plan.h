@@ -215,6 +215,9 @@ struct Plan {
     QList<InstanceKey> managedMasters{};
     QJsonObject masterChange{}; ///< see MasterChange; empty unless one of them is replaced
 
+    QString clusterId{}; ///< of the cluster's record; empty if it had none
+    qint64 epoch = 0;    ///< of that record, when the plan was made
+
     // These move to the new master's cluster.
     QString clusterAlias{}, clusterDomain{};
     QStringList formerClusterNames{}; ///< the latest first
@@ -241,6 +244,13 @@ struct Plan {
     /// The same for plans that mean the same to the person who confirms them (kind, servers, steps; not the explanations).
     QString hash() const;
 };
+
+/// Whether it is a failover of a master, or a switchover.
+inline bool replacesMaster(const Plan &plan)
+{
+    return plan.successor.isValid() && plan.successor != plan.oldMaster
+        && (plan.isSwitch() || plan.kind == kDeadMasterKind || plan.kind == kDeadCoMasterKind);
+}
 
 /// Every server that a step names, each once.
 QList<InstanceKey> serversOf(const Plan &plan);

@@ -185,6 +185,10 @@ QJsonObject toJson(const Plan &plan)
         json.insert(QStringLiteral("managedMasters"), arrayOf(plan.managedMasters, keyJson));
     if (!plan.masterChange.isEmpty())
         json.insert(QStringLiteral("masterChange"), plan.masterChange);
+    if (!plan.clusterId.isEmpty()) {
+        json.insert(QStringLiteral("clusterId"), plan.clusterId);
+        json.insert(QStringLiteral("epoch"), plan.epoch);
+    }
     if (!plan.clusterAlias.isEmpty())
         json.insert(QStringLiteral("clusterAlias"), plan.clusterAlias);
     if (!plan.successorAlias.isEmpty())
@@ -204,6 +208,8 @@ Result<Plan> planFromJson(const QJsonObject &json)
     Plan plan;
     plan.kind = json.value(u"kind").toString();
     plan.clusterName = json.value(u"clusterName").toString();
+    plan.clusterId = json.value(u"clusterId").toString();
+    plan.epoch = json.value(u"epoch").toInteger();
     plan.clusterAlias = json.value(u"clusterAlias").toString();
     plan.clusterDomain = json.value(u"clusterDomain").toString();
     for (const QJsonValue name : json.value(u"formerClusterNames").toArray())

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/membership/clusterrecord.h"
 #include "model/planning/plan/plan.h"
 #include "model/topology/fleet.h"
 
@@ -19,6 +20,10 @@ inline Plan planBegun(const Cluster &cluster, QStringView kind)
     plan.clusterAlias = cluster.alias;
     plan.clusterDomain = cluster.domain;
     plan.formerClusterNames = cluster.formerNames;
+    if (cluster.record) {
+        plan.clusterId = cluster.record->id;
+        plan.epoch = cluster.record->epoch;
+    }
     return plan;
 }
 

@@ -63,12 +63,6 @@ bool isNeverRestored(const Plan &plan)
     return command == kCloseCommand || command == u"fence" || command == kRejoinCommand || command == kRebuildCommand;
 }
 
-bool replacesMaster(const Plan &plan)
-{
-    return plan.successor.isValid() && plan.successor != plan.oldMaster
-        && (plan.isSwitch() || plan.kind == kDeadMasterKind || plan.kind == kDeadCoMasterKind);
-}
-
 InstanceKey masterAfter(const PlanEnd &end)
 {
     if (replacesMaster(end.plan))
@@ -285,6 +279,7 @@ PendingRepair combinedRepair(const PendingRepair &earlier, const PendingRepair &
         return later;
     PendingRepair both = earlier;
     both.since = later.since;
+    both.epoch = later.epoch;
     if (!earlier.source) {
         both.source = later.source;
         both.interimSources.clear();

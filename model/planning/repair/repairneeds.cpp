@@ -119,7 +119,10 @@ QList<RepairNeed> repairNeedsOf(const FleetSnapshot &fleet, const Server &server
         return needs;
     if (isOnDeadConnection || waitsToConnect(instance.replication))
         needs << needOf(Reconnect, source);
-    if (mayHaveDamagedRelayLog(instance))
+    // A copy that was restored without its relay logs looks the same, and may be meant to stay behind.
+    const bool isMeantToRun = instance.replication.lastSqlErrno != 0 || server.observation.past.wasInterrupted
+        || server.marks.record->repair.has_value();
+    if (isMeantToRun && mayHaveDamagedRelayLog(instance))
         needs << needOf(ResetRelayLog, source);
     return needs;
 }

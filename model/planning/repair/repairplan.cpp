@@ -5,6 +5,8 @@
 #include "model/analysis/receivererror.h"
 #include "model/durability/serverrecord.h"
 #include "model/gtid/transactions.h"
+#include "model/membership/clusterrecord.h"
+#include "model/membership/relatives.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/channels.h"
@@ -12,8 +14,6 @@
 #include "model/planning/failover/stragglers.h"
 #include "model/planning/singlemaster.h"
 #include "model/planning/topologywalk.h"
-#include "model/topology/fleetquestions.h"
-#include "model/topology/otherwriters.h"
 
 namespace baton {
 
@@ -31,17 +31,16 @@ Step &addRepairStep(const Change &change, StepKind kind, OnFailure onFailure = O
                                        onFailure);
 }
 
-bool isGoneAsMaster(const FleetSnapshot &fleet, const PendingRepair &repair, const Server &server)
+/// A repair without an epoch is of an earlier version, or of a cluster that had no record yet.
+bool isOfEarlierMaster(const FleetSnapshot &fleet, const PendingRepair &repair)
 {
     const ServerPtr master = fleet.find(repair.master);
+    const ClusterPtr cluster = fleet.clusterOf(repair.master);
     if (!master || isLostInRecovery(master->marks))
         return true;
-    const ClusterPtr cluster = fleet.clusterOf(master->key());
-    // A new master that has not lost its source yet is still drawn below the old one.
-    const ServerPtr root = cluster ? cluster->master() : nullptr;
-    const bool isBelowOldMaster = master->key() == server.key() && repair.source == InstanceKey()
-        && (!root || root->instance.readOnly || repair.interimSources.contains(root->key()));
-    return !isBelowOldMaster && cluster && hasHandedOver(*cluster, *master);
+    return cluster && cluster->record
+        && (repair.epoch == 0 ? isFormerMaster(*cluster->record, master->key())
+                              : repair.epoch < cluster->record->masterEpoch);
 }
 
 /// The record says so before the promotion, which may still be rolled back.
@@ -93,6 +92,10 @@ Status writeMoveBack(const Change &change, const PendingRepair &repair)
         return Done{};
     }
     const ServerPtr present = masterOf(change.fleet, server.key());
+    // Somebody may have finished the promotion that Baton has given up.
+    if (present && (present->observation.valid() ? isWritableMaster(*present) : link.ioThread == ThreadState::Running))
+        return cannotPlan(u"source-may-be-master", QStringLiteral("%1 replicates from %2, which may be a master"),
+                          {change.name(), present->key().toString()});
     if (!hasAppliedAll(server.instance) && !(present && present->observation.valid()))
         return cannotPlan(
             u"relay-log-needed",
@@ -223,7 +226,7 @@ Status writeWritable(const Change &change, const PendingRepair &repair)
     const Cluster cluster = clusterAround(change.fleet, server.key());
     const bool isMaster =
         server.key() == repair.master && (server.isCoMaster || !server.instance.replication.master.isValid());
-    if (!repair.isWritable || !server.instance.readOnly || !isMaster || !otherWriters(change.fleet, cluster).isEmpty())
+    if (!repair.isWritable || !server.instance.readOnly || !isMaster || !otherWriters(cluster).isEmpty())
         return Done{};
     for (const ServerPtr &other : cluster.servers) {
         if (other->isCoMaster && !other->instance.readOnly)
@@ -262,7 +265,7 @@ Result<Plan> planRepair(const FleetSnapshot &known, const ChangeOrder &order, co
     ChangeWriter writer(fleet, policy, plan);
     BATON_TRY(server, writer.known(order.server));
     const std::optional<PendingRepair> due =
-        isGoneAsMaster(fleet, repair, *server) ? remainderBelowNewMaster(fleet, repair, *server) : repair;
+        isOfEarlierMaster(fleet, repair) ? remainderBelowNewMaster(fleet, repair, *server) : repair;
     plan.summary = QStringLiteral("Finish what an earlier plan could not do on %1.").arg(server->key().toString());
     if (!due) {
         if (lacksGtidToLeave(fleet, repair, *server))

@@ -455,7 +455,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     BATON_CHECK(answersNow(*master));
     BATON_CHECK(notFenced(*master));
     BATON_CHECK(checkHoldsNoBackend(*master, policy));
-    BATON_CHECK(checkNotReplaced(clusterAround(fleet, master->key()), *master));
+    BATON_CHECK(checkIsMaster(clusterAround(fleet, master->key()), *master));
 
     const bool forced = isForced(order);
     if (master->marks.inMaintenance && !forced)
@@ -475,7 +475,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     plan.successor = successor->key();
     plan.successorAlias = successor->instance.alias;
     plan.unknownLoss = QString(); // the candidate catches up with a read-only master
-    plan.peers = peersBelow(clusterAround(fleet, master->key()), master->key());
+    plan.peers = peersOf(clusterAround(fleet, master->key()), master->key());
     BATON_CHECK(checkHasAllData(plan, h, fleet, ranked));
     if (plan.order.command == order.command)
         writer.chooseDestination(successor->key());

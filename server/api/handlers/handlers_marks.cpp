@@ -156,7 +156,8 @@ static void forget(const HandlerParts &parts, const ApiRequest &request, const R
         [&ports = parts.ports, fleet, key = *key, by = decider(request)]() -> Result<QString> {
             const QString warning = endPolicyOf(ports, fleet->clusterOf(key), fleet->find(key), false);
             BATON_CHECK(ports.marking.forget(by, key));
-            return warning.isEmpty() ? unknownNote(*fleet, key) : warning;
+            const QString said = warning.isEmpty() ? unknownNote(*fleet, key) : warning;
+            return (said + u' ' + ports.marking.warningOfSeed(key)).trimmed();
         },
         [key = *key](const QString &warning) {
             return warned(okReply(QStringLiteral("Forgotten: %1").arg(key.toString()), toJson(key)), warning);

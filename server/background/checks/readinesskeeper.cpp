@@ -3,8 +3,8 @@
 #include "server/background/checks/readinesskeeper.h"
 
 #include "model/doctor/doctor.h"
+#include "model/membership/relatives.h"
 #include "model/topology/fedmasters.h"
-#include "model/topology/otherwriters.h"
 
 namespace baton {
 
@@ -64,7 +64,7 @@ std::optional<Readiness> ReadinessKeeper::judge(const Cluster &cluster, const Ga
     if (readiness) {
         const auto problems = problemsWithoutMarks(cluster, *m_policy.get(), rehearsal, &readiness->problems);
         readiness->checks = withoutRepeats(m_sources.checks(cluster, problems), *readiness);
-        for (const ServerPtr &old : writableOldMasters(*m_sources.fleet(), cluster)) {
+        for (const ServerPtr &old : writableOldMasters(cluster)) {
             if (old->observation.valid())
                 noteOtherWriter(*readiness, old->key());
         }
@@ -168,7 +168,7 @@ QList<ClusterPtr> ReadinessKeeper::urgentClusters(const FleetSnapshot &fleet)
         const auto last = m_judged.find(cluster->name);
         if (last == m_judged.end()) {
             urgent.append(cluster);
-        } else if (!looksTheSame(*last->cluster, *cluster) || last->otherWriters != otherWriters(fleet, *cluster)) {
+        } else if (!looksTheSame(*last->cluster, *cluster) || last->otherWriters != otherWriters(*cluster)) {
             urgent.prepend(cluster);
         } else {
             last->cluster = cluster; // frees the older probes
@@ -203,7 +203,7 @@ void ReadinessKeeper::forEachDue(const FleetSnapshot &fleet, bool leads,
     constexpr Duration kRoutineTime = 20ms, kUrgentTime = 200ms;
     const auto take = [&](const ClusterPtr &cluster) {
         const Mono until = m_clock.now() + pauseOf(*cluster, fleet.servers.size());
-        m_judged.insert(cluster->name, {cluster, otherWriters(fleet, *cluster), until});
+        m_judged.insert(cluster->name, {cluster, otherWriters(*cluster), until});
         update(cluster);
     };
     QList<ClusterPtr> urgent = urgentClusters(fleet);

@@ -3,6 +3,8 @@
 #include "server/background/housekeeping/backendsync.h"
 
 #include "model/analysis/admission.h"
+#include "model/membership/currentmaster.h"
+#include "model/membership/recordupdates.h"
 #include "model/topology/clusternaming.h"
 #include "model/topology/lostservers.h"
 #include "server/core/log.h"
@@ -165,6 +167,10 @@ Status BackendSync::run()
     if (!m_parts.discovers)
         return show();
     const bool leading = leads();
+    // Another leader may be of an earlier version.
+    if (const std::optional<Node> leader = m_parts.leadership.state().leader;
+        leader && leader->token != m_parts.self.token)
+        m_hasImported = false;
     if (leading && !m_hasImported && !rules()->policy.noop)
         BATON_CHECK(importHistory());
     BATON_CHECK(readDecisions());
@@ -231,8 +237,10 @@ Status BackendSync::readDecisions()
     m_brake.set(std::make_shared<const FailoverBrake>(decisions.brake));
     if (rules()->policy.noop)
         addSuggestedAliases(decisions.clusterAlias, *m_parts.watch.fleet());
+    if (m_parts.discovers && !m_parts.storesClusters() && decisions.clusters.isEmpty())
+        decisions.clusters = updatedRecords(*m_parts.watch.fleet(), m_parts.clock.wall());
     m_parts.watch.setMarks({decisions.marks, decisions.clusterAlias, decisions.clusterDomain, decisions.aliasOverride,
-                            decisions.virtualNames, decisions.formerNames});
+                            decisions.virtualNames, decisions.formerNames, decisions.clusters});
     return Done{};
 }
 
@@ -319,6 +327,8 @@ Status BackendSync::followLost(bool leads)
         }
     }
     for (const InstanceKey &key : foundAgain(*fleet, policy, now, wall)) {
+        if (const ClusterPtr cluster = fleet->clusterOf(key); cluster && !currentMaster(*cluster).isSettled())
+            continue;
         const Outcome ended =
             m_parts.decisionLog.submit(decision::endDowntime(m_parts.self.host, wall, key, kLostInRecovery.toString()));
         if (!ended.applied())

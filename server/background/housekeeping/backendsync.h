@@ -49,8 +49,10 @@ struct BackendSyncParts {
     std::function<void(bool hasBackend, bool leads)> startTasks;
     /// See serverViewOf().
     std::function<QSet<InstanceKey>()> refusingServers = [] { return QSet<InstanceKey>(); };
-    /// See importOrchestratorHistory().
+    /// See importOrchestratorHistory() and importPromotions().
     std::function<Result<bool>()> importHistory = [] { return false; };
+    /// False for a shadow, and while a node is of version 0.10.0 or earlier. This node then keeps them in memory.
+    std::function<bool()> storesClusters = [] { return true; };
 };
 
 /// Keeps the service and its backend in step: every second, on the store's thread, it renews the lease of the leader,

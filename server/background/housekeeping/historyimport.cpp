@@ -60,12 +60,12 @@ Result<FleetPtr> fleetInBackend(Database &database, const StandingDecisions &dec
     BATON_TRY(servers, InstanceTable(database).loadAll());
     FleetState state;
     state.setMarks({decisions.marks, decisions.clusterAlias, decisions.clusterDomain, decisions.aliasOverride,
-                    decisions.virtualNames, decisions.formerNames});
+                    decisions.virtualNames, decisions.formerNames, decisions.clusters});
     for (Server &server : servers) {
         server.observation = observationFromRecord(server.observation, clock.now(), clock.wall());
         state.put(std::move(server));
     }
-    return state.commit().fleet;
+    return state.commitWithRecords(clock.wall());
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 #include "server/background/housekeeping/maintenancejobs.h"
 
 #include "model/durability/serverrecord.h"
+#include "model/membership/memberidentity.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/topology/clusternaming.h"
 #include "model/topology/restoredservers.h"
@@ -73,45 +74,35 @@ bool isRenamedSinceProbe(const Cluster &cluster, const StoredNames &aliases)
     });
 }
 
-/// Whether the cluster's master was promoted, and the alias is still stored under the old master's name.
-bool awaitsAlias(const Cluster &cluster, const StoredNames &aliases)
+/// Whether the tree's root may have been promoted, and the alias is still stored under the name of a relative.
+bool awaitsAlias(const Cluster &tree, const StoredNames &aliases)
 {
-    const Origin &origin = cluster.master()->observation.origin;
-    const auto stored = aliases.constFind(origin.clusterName);
-    return origin.left != Wall{} && stored != aliases.cend() && stored->name != origin.clusterName;
+    const ClusterMember *root = memberOf(tree, tree.master()->key());
+    const auto hasAlias = [&aliases](const ServerPtr &one) {
+        const auto stored = aliases.constFind(one->key().toString());
+        return stored != aliases.cend() && stored->name != stored.key();
+    };
+    return root && root->standing == MemberStanding::Replica && std::ranges::any_of(tree.relatives, hasAlias);
 }
 
-/// Whether it is the master of a cluster that is in use, also if it is down and awaits its failover.
-bool isMasterInUse(const Server &server, const FleetSnapshot &fleet)
+/// Whether a tree gets the alias that it suggests from `holder`, the server for which that is stored. Within a cluster, the alias follows
+/// the recorded master. An unrelated tree gets it only from a master that is no longer in use.
+bool mayTakeAlias(const Cluster &tree, const Server &holder, const FleetSnapshot &fleet)
 {
-    return !server.instance.isReplica() && !isLostInRecovery(server.marks)
-        && (!server.instance.readOnly || durabilityOf(server))
-        && std::ranges::any_of(fleet.replicasOf(server.key()),
-                               [](const ServerPtr &replica) { return replica->observation.valid(); });
-}
-
-/// Whether the cluster suggests an alias that must stay with `holder`, the master for which it is stored. The recovery filters and the
-/// applications go by the alias, so it passes to no candidate that may be rolled back, no server that was split off, and no unrelated cluster.
-bool mustLeaveAliasTo(const Server &holder, const Cluster &cluster, const FleetSnapshot &fleet)
-{
-    const ServerPtr root = cluster.master();
-    if (cluster.find(holder.key()) || holder.instance.suggestedClusterAlias != root->instance.suggestedClusterAlias)
-        return false;
-    if (root->instance.readOnly && !isLostInRecovery(holder.marks))
+    const ServerPtr root = tree.master();
+    const ClusterPtr held = fleet.clusterOf(holder.key());
+    if (tree.find(holder.key()))
         return true;
-    const Origin &origin = root->observation.origin;
-    if (origin.clusterName != holder.key().toString() && isMasterInUse(holder, fleet))
+    if (tree.record && held->record && familyOf(*tree.record) == familyOf(*held->record))
+        return tree.record == held->record && tree.find(tree.record->master) && !root->instance.readOnly;
+    if (isLostInRecovery(holder.marks) || holder.instance.suggestedClusterAlias != root->instance.suggestedClusterAlias)
         return true;
-    if (origin.clusterName.isEmpty())
-        return false;
-    if (holder.instance.isReplica()) // it has just been promoted, and its next probe will show that
-        return origin.clusterName != holder.key().toString();
-    if (holder.instance.readOnly)
-        return false;
-    if (!holder.observation.valid())
-        return origin.left < holder.observation.lastSeenWall;
-    const bool hasTakenReplicas = holder.instance.replicas.isEmpty() && cluster.servers.size() > 1;
-    return durabilityOf(holder) || !hasTakenReplicas;
+    const auto responds = [](const ServerPtr &one) { return one->observation.valid(); };
+    const bool isInUse = !holder.instance.isReplica() && (!holder.instance.readOnly || durabilityOf(holder))
+        && std::ranges::any_of(held->replicasOf(holder.key()), responds);
+    const bool mayBeEmpty = held->record && tree.servers.size() == 1
+        && (gtidSourcesOf(root->instance).isEmpty() || !isSameMember(holder.instance, root->instance));
+    return !root->instance.readOnly && !isInUse && !mayBeEmpty;
 }
 
 } // namespace
@@ -249,7 +240,7 @@ Status MaintenanceJobs::keepAliases()
         const QString stored = holders.value(one.value(), one.key());
         const ServerPtr holder =
             stored == one.key() || overrides.contains(one.key()) ? nullptr : fleet->find(keyFromText(stored));
-        return holder && mustLeaveAliasTo(*holder, *fleet->clusters.value(one.key()), *fleet);
+        return holder && !mayTakeAlias(*fleet->clusters.value(one.key()), *holder, *fleet);
     });
     const QStringList suggested = wanted.values();
     for (auto it = wanted.cbegin(); it != wanted.cend(); ++it) {

@@ -3,8 +3,8 @@
 #include "server/background/publishing/alerts.h"
 
 #include "model/analysis/codes.h"
+#include "model/membership/relatives.h"
 #include "model/topology/drainedservers.h"
-#include "model/topology/lineage.h"
 #include "server/publishing/eventtext.h"
 
 namespace baton {
@@ -28,12 +28,13 @@ QString asSentence(const QString &text)
 }
 
 /// A master that was replaced or split off is a cluster of its own, without an alias. Webhooks know it by the alias of the cluster it left.
-QString clusterOfProblem(const Facts &facts, const QHash<InstanceKey, ClusterPtr> &homes)
+QString clusterOfProblem(const Facts &facts, const FleetSnapshot &fleet)
 {
     if (!facts.clusterAlias.isEmpty() && facts.clusterAlias != facts.clusterName)
         return facts.clusterAlias;
     for (const InstanceKey &key : {facts.key, facts.otherMaster}) {
-        if (const ClusterPtr home = homes.value(key); home && !home->alias.isEmpty() && home->alias != home->name)
+        if (const ClusterPtr home = homeOf(fleet, fleet.clusterOf(key));
+            home && !home->alias.isEmpty() && home->alias != home->name)
             return home->alias;
     }
     return facts.clusterName;
@@ -77,15 +78,12 @@ bool needsAlert(const Finding &finding)
         || lacksOnlyWriter(finding);
 }
 
-/// A reset replica, or a master that was replaced by hand and is back. It is at the top of a tree but no master, and has alert.replica.
+/// A reset replica is at the top of a tree but no master, and has alert.replica.
 bool isDetachedMember(const FleetSnapshot &fleet, const InstanceKey &key)
 {
     const ClusterPtr tree = fleet.clusterOf(key);
     const ServerPtr root = tree ? tree->master() : nullptr;
-    if (!root || root->key() != key)
-        return false;
-    return fleet.find(masterLeftBy(*tree))
-        || (root->observation.valid() && root->instance.readOnly && successorByHand(*tree).isValid());
+    return root && root->key() == key && fleet.find(masterLeftBy(*tree));
 }
 
 /// A drain excuses that its server is down or cut off, but not that it is writable.
@@ -161,7 +159,6 @@ Alerts problemAlerts(const QList<FindingView> &findings, const FleetSnapshot &fl
         if (server && server->observation.contact == Contact::Never)
             alerts.insert(key, data);
     }
-    QHash<InstanceKey, ClusterPtr> homes;
     for (const FindingView &view : findings) {
         const QString key = alertKey(kProblemAlert, view.finding.key().toString());
         if (!needsAlert(view.finding)
@@ -169,9 +166,7 @@ Alerts problemAlerts(const QList<FindingView> &findings, const FleetSnapshot &fl
             continue;
         if (isDetachedMember(fleet, view.finding.key()) || isOfDrainedServer(fleet, view.finding))
             continue;
-        if (homes.isEmpty())
-            homes = ServerNotices::homesOf(fleet);
-        alerts.insert(key, problemData(view, clusterOfProblem(view.finding.facts, homes)));
+        alerts.insert(key, problemData(view, clusterOfProblem(view.finding.facts, fleet)));
     }
     return alerts;
 }

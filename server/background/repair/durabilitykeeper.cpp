@@ -5,6 +5,7 @@
 #include "model/durability/eligibility.h"
 #include "model/durability/protection.h"
 #include "model/gtid/transactions.h"
+#include "model/membership/currentmaster.h"
 #include "model/planning/claims.h"
 #include "server/background/repair/durabilityservers.h"
 #include "server/core/log.h"
@@ -134,7 +135,8 @@ DurabilityView DurabilityKeeper::viewOf(const Cluster &cluster, const Server &ma
                         .lastTransfer = history.lastTransfer};
     view.isForgotten = view.now < history.forgottenUntil;
     view.mayEnd = master.marks.record->durability && m_parts.mayEnd();
-    view.mayBegin = !master.marks.record->durability && m_parts.mayBegin();
+    view.mayBegin = !master.marks.record->durability && (!cluster.record || cluster.find(cluster.record->master))
+        && m_parts.mayBegin();
     for (const auto &[key, at] : history.tried.asKeyValueRange()) {
         // A forgotten replica that is still listed after that is alive, and would only reconnect again and again.
         if (view.now - at < kRetryReplicaAfter || !cluster.find(key))
@@ -221,6 +223,8 @@ bool DurabilityKeeper::endPolicy(const InstanceKey &master)
 void DurabilityKeeper::watchReplicasOfReplaced(const Cluster &cluster, const Server &master)
 {
     for (const ServerPtr &replica : acknowledgersOfReplaced(cluster, master)) {
+        if (currentMaster(cluster).mayHavePassedTo(master.key()))
+            return;
         const InstanceKey key = replica->key();
         const ThreadState ioThread = replica->instance.replication.ioThread;
         // Also one that is not connected yet: its move to the new master may fail.

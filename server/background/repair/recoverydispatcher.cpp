@@ -53,7 +53,6 @@ void RecoveryDispatcher::recover(const FindingView &view, const ClusterPtr &clus
 void RecoveryDispatcher::tick()
 {
     m_recoverer.closeIdle();
-    m_recoverer.noteMissedPromotions();
     QHash<QString, Finding> blocked;
     {
         const std::lock_guard lock(m_mutex);

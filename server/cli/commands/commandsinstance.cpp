@@ -44,6 +44,8 @@ Status forget(const CommandContext &context)
     const ServerPtr server = context.fleet().find(key);
     if (const QString warning = server ? warningOfForget(*server) : QString(); !warning.isEmpty())
         logWarning(warning);
+    if (const QString warning = CliMarks(context)->warningOfSeed(key); !warning.isEmpty())
+        logWarning(warning);
     print(context, key);
     return Done{};
 }

@@ -34,12 +34,12 @@ StoredFleet assembleFleet(QList<Server> servers, const StandingDecisions &decisi
     FleetState state;
     state.setAddresses(std::move(addresses));
     state.setMarks({decisions.marks, decisions.clusterAlias, decisions.clusterDomain, decisions.aliasOverride,
-                    decisions.virtualNames, decisions.formerNames});
+                    decisions.virtualNames, decisions.formerNames, decisions.clusters});
     for (Server &server : servers) {
         server.observation = observationFromRecord(server.observation, kInstant, wallNow);
         state.put(std::move(server));
     }
-    return {state.commit().fleet, kInstant, wallNow};
+    return {state.commitWithRecords(wallNow), kInstant, wallNow};
 }
 
 Result<std::unique_ptr<Database>> openBackendToRead(const Settings &settings)

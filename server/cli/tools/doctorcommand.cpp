@@ -124,7 +124,8 @@ Survey surveyWithTrials(const Settings &settings, const QList<InstanceKey> &seed
 Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPorts &ports, bool isBatonsLogin)
 {
     settings.mySqlTopologyReadTimeoutSeconds = settings.mySqlDiscoveryReadTimeoutSeconds;
-    const Survey survey = surveyWithTrials(settings, seeds, ports, isBatonsLogin);
+    const DoctorRecords records(settings, ports.clock.wall());
+    const Survey survey = surveyWithTrials(settings, seeds + records.writersBeside(seeds), ports, isBatonsLogin);
     Checkup checkup;
     checkup.silenced = settings.doctorSilencedRules;
     checkup.silenced.removeDuplicates();
@@ -133,10 +134,9 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
     // With -user there may be no configuration that tells which replication account the service has.
     const QStringList skipped =
         checkup.silenced + (isBatonsLogin ? QStringList() : QStringList{u"old-master-account"_s});
-    const DoctorRecords records(settings, ports.clock.wall());
     bool reachedAny = false;
     QHash<QString, Error> unreachable;
-    for (const ClusterPtr &found : survey.clusters) {
+    for (const ClusterPtr &found : records.asRecorded(survey.clusters)) {
         const ClusterPtr cluster = records.withDataCenters(*withAlias(found, settings, ports));
         const Examination examination{*cluster,
                                       survey.configs,

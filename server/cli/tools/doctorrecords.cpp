@@ -2,9 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/tools/doctorrecords.h"
 
+#include "model/membership/memberidentity.h"
+#include "model/membership/relatives.h"
 #include "model/topology/fleetquestions.h"
 #include "server/config/settings.h"
-#include "server/publishing/destinations.h"
 #include "server/publishing/servernameindex.h"
 #include "server/store/sql/database.h"
 
@@ -15,7 +16,7 @@ namespace baton {
 DoctorRecords::DoctorRecords(const Settings &settings, Wall now) : m_settings(settings)
 {
     // The rule `durability` says when it has found no record.
-    if (!settings.durability.isEmpty() || !destinationsOf(settings).isEmpty())
+    if (settings.usesSqlite() || !settings.mySqlOrchestratorHost.isEmpty())
         (void)load(now);
 }
 
@@ -60,6 +61,74 @@ ServerPtr DoctorRecords::storedAs(const Server &server) const
             return nullptr;
     }
     return found;
+}
+
+QList<InstanceKey> DoctorRecords::writersBeside(const QList<InstanceKey> &seeds) const
+{
+    QSet<InstanceKey> writers;
+    for (const InstanceKey &seed : seeds) {
+        const ClusterPtr tree = m_fleet->clusterOf(seed);
+        for (const InstanceKey &other : tree ? otherWriters(*tree) : QList<InstanceKey>())
+            writers << other;
+    }
+    return writers.values();
+}
+
+/// Empty unless the backend has the server as a member of a cluster.
+QString DoctorRecords::familyIn(const Server &server) const
+{
+    const ServerPtr stored = storedAs(server);
+    const ClusterPtr tree = stored ? m_fleet->clusterOf(stored->key()) : nullptr;
+    return tree && tree->record && !isStranger(*tree, *stored) ? familyOf(*tree->record) : QString();
+}
+
+QList<ClusterPtr> DoctorRecords::asRecorded(const QList<ClusterPtr> &surveyed) const
+{
+    QList<Cluster> trees;
+    QMultiHash<QString, ServerPtr> absent, writers; // by family
+    for (const ClusterPtr &found : surveyed) {
+        Cluster tree = *found;
+        for (ServerPtr &server : tree.servers) {
+            if (const ServerPtr stored = server->observation.valid() ? nullptr : storedAs(*server)) {
+                Server marked = *server;
+                marked.marks = stored->marks;
+                server = std::make_shared<const Server>(std::move(marked));
+            }
+        }
+        const ServerPtr root = tree.master();
+        if (tree.servers.size() == 1 && !root->observation.valid())
+            absent.insert(familyIn(*root), root);
+        else if (isWritableMaster(*root))
+            writers.insert(familyIn(*root), root);
+        trees << tree;
+    }
+    absent.remove({});
+    writers.remove({});
+    QSet<InstanceKey> placed;
+    for (Cluster &tree : trees) {
+        const ServerPtr root = tree.master();
+        const QString family = familyIn(*root);
+        for (const ServerPtr &other : writers.contains(family, root) ? writers.values(family) : QList<ServerPtr>()) {
+            if (other != root)
+                tree.otherMasters << other->key();
+        }
+        if (tree.servers.size() == 1 && !isWritableMaster(*root))
+            continue;
+        for (const ServerPtr &server : absent.values(family)) {
+            Server member = *server;
+            member.depth = 1;
+            tree.servers << std::make_shared<const Server>(std::move(member));
+            placed << server->key();
+        }
+        absent.remove(family);
+        std::ranges::sort(tree.servers, {}, &Server::key);
+    }
+    QList<ClusterPtr> clusters;
+    for (const Cluster &tree : std::as_const(trees)) {
+        if (!placed.contains(tree.master()->key()))
+            clusters << std::make_shared<const Cluster>(tree);
+    }
+    return clusters;
 }
 
 QString DoctorRecords::dataCenterByName(const QString &host) const

@@ -20,6 +20,11 @@ public:
     /// The servers in the backend, except those that a recovery has lost; none without a backend. It may be orchestrator's.
     static QStringList storedServers(const Settings &settings);
 
+    /// The servers that the backend shows as writable beside the masters of the seeds' clusters.
+    QList<InstanceKey> writersBeside(const QList<InstanceKey> &seeds) const;
+    /// The trees with what only the backend knows: where an unreachable server belongs and whether it may be down, and which trees are
+    /// parts of one cluster.
+    QList<ClusterPtr> asRecorded(const QList<ClusterPtr> &surveyed) const;
     /// The cluster with the data centres that the service has stored, or else those of DataCenterPattern.
     ClusterPtr withDataCenters(Cluster cluster) const;
     /// Nothing unless the backend shows a policy in effect.
@@ -32,6 +37,7 @@ public:
 private:
     Status load(Wall now);
     ServerPtr storedAs(const Server &server) const;
+    QString familyIn(const Server &server) const;
     QString dataCenterByName(const QString &host) const;
 
     const Settings &m_settings;

@@ -256,6 +256,7 @@ Server afterProbe(const Server &before, ProbeResult result, const AttemptTimes &
                  before.isCoMaster,
                  before.ancestryUuid,
                  before.everSeen};
+    after.instance.gtidInherited = before.instance.gtidInherited;
     Observation &seen = after.observation;
     seen.lastSent = times.sent;
     seen.lastCheckedWall = times.wall;

@@ -318,13 +318,32 @@ StepOutcome startReplication(ServerJob &job, const Step &step, const Clock &cloc
     return started;
 }
 
+/// Whether the binary log before the present one ends with a Stop event, which has 19 bytes and perhaps a checksum.
+static bool wasShutDownCleanly(Session &link)
+{
+    const ResultSet logs = link.ask(QStringLiteral("SHOW BINARY LOGS")).sets.value(0);
+    const qsizetype former = logs.size() - 2;
+    const auto endsWithStop = [&](int bytes) {
+        const Answer last = link.ask(QStringLiteral("SHOW BINLOG EVENTS IN %1 FROM %2 LIMIT 1")
+                                         .arg(sqlQuoted(logs.text(u"Log_name", former)))
+                                         .arg(logs.number(u"File_size", former) - bytes));
+        return !last.error && !last.sets.last().isEmpty() && last.sets.last().text(u"Event_type") == u"Stop";
+    };
+    return former >= 0 && (endsWithStop(23) || endsWithStop(19));
+}
+
 Result<bool> hasDamagedRelayLog(ServerJob &job)
 {
     constexpr int kFirstEvent = 4;
     BATON_CHECK(job.look());
     const Replication &link = job.instance.replication;
-    if (!mayHaveDamagedRelayLog(job.instance) || link.lastSqlErrno != 0 || lacksRelayLogPosition(job.instance))
+    if (!mayHaveDamagedRelayLog(job.instance) || link.lastSqlErrno != 0)
         return mayHaveDamagedRelayLog(job.instance);
+    // Then no crash has damaged it. Somebody has left it out of a copy, and skip_slave_start cannot be read.
+    if (wasShutDownCleanly(job.link))
+        return false;
+    if (lacksRelayLogPosition(job.instance))
+        return true;
     // Every relay log begins with a format description. A server that could not open its relay log shows no event.
     const Answer events = job.link.ask(wordsFor(job.instance).relayLogEvents({link.relayLog.file, kFirstEvent}, 1));
     return !events.error && !link.relayLog.file.isEmpty() && events.sets.last().isEmpty();

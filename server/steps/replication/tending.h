@@ -33,7 +33,7 @@ StepOutcome endStatement(ServerJob &job, qint64 session);
 
 /// Step::text may be kUntilItApplies, kKeepsRelayLog or kResetsDamagedRelayLog.
 StepOutcome startReplication(ServerJob &job, const Step &step, const Clock &clock, Deadline deadline);
-/// Tells a replica that cannot read its relay log from one that somebody has stopped. It changes nothing.
+/// Tells a replica whose relay log a crash has damaged from one that somebody has stopped or restored. It changes nothing.
 Result<bool> hasDamagedRelayLog(ServerJob &job);
 
 /// Starts replication again, whether the transaction was skipped or not: if not, the applier

@@ -2,12 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/writes/endwriting.h"
 
+#include "model/membership/memberidentity.h"
 #include "server/mysql/dialect.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/sessions/clientsessions.h"
 #include "server/steps/sessions/waitingcommits.h"
 #include "server/steps/writes/disabledevents.h"
 
+#include <QUuid>
 #include <future>
 
 namespace baton {
@@ -16,7 +18,16 @@ namespace {
 
 constexpr Duration kMoment = 20ms;
 
-/// Sets read_only only if the server has the demoted master's server_id; on any other server the variable keeps its value.
+/// A cluster that is deployed again has the same server_ids.
+QString conditionFor(const Instance &demoted)
+{
+    return QUuid::fromString(demoted.serverUuid).isNull()
+        ? QStringLiteral("@@GLOBAL.server_id = %1").arg(demoted.serverId)
+        : QStringLiteral("@@GLOBAL.server_uuid = '%1'")
+              .arg(QUuid::fromString(demoted.serverUuid).toString(QUuid::WithoutBraces));
+}
+
+/// Sets read_only only if the server has the demoted master's server_uuid, or else its server_id; on any other server the variable keeps its value.
 QString readOnlyIf(const Instance &demoted, bool withSuper, int patienceSeconds)
 {
     const bool super = (withSuper && dialectFor(demoted.version).superReadOnly) || closesToAll(demoted.version);
@@ -24,11 +35,9 @@ QString readOnlyIf(const Instance &demoted, bool withSuper, int patienceSeconds)
         const QString wanted = demoted.serverId == 0
             ? QStringLiteral("1")
             // Both values as words: where the variable is an enumeration (MariaDB 12), numbers are refused beside them.
-            : QStringLiteral(
-                  "IF(@@GLOBAL.server_id = %1, 'ON', IF(@@GLOBAL.%2 IN ('0', '1'), ELT(@@GLOBAL.%2 + 1, 'OFF', 'ON'),"
-                  " @@GLOBAL.%2))")
-                  .arg(demoted.serverId)
-                  .arg(variable);
+            : QStringLiteral("IF(%1, 'ON', IF(@@GLOBAL.%2 IN ('0', '1'), ELT(@@GLOBAL.%2 + 1, 'OFF', 'ON'),"
+                             " @@GLOBAL.%2))")
+                  .arg(conditionFor(demoted), variable);
         return QStringLiteral("; SET GLOBAL %1 = %2").arg(variable, wanted);
     };
     // Both, for the reason that ReplicationWords::setReadOnly() gives.
@@ -81,38 +90,6 @@ bool endGivenUpStatement(Session &another)
     return saysReadOnly(another);
 }
 
-/// An old master that was restored from an older copy needs a new server_id. It still has its host, its files and its history.
-/// Returns its present id then.
-std::optional<quint32> newIdOf(Session &link, const Instance &demoted)
-{
-    const bool isMariaDb = demoted.version.isMariaDb();
-    const Answer answer =
-        link.ask(QStringLiteral(
-                     "SELECT @@GLOBAL.server_id AS id, @@hostname AS host, @@datadir AS files, @@GLOBAL.%1 AS history")
-                     .arg(isMariaDb ? u"gtid_binlog_state" : u"server_uuid"));
-    const ResultSet says = answer.sets.value(0);
-    const bool isSame = !says.isEmpty() && says.text(u"host") == demoted.reportedHost
-        && says.text(u"files") == demoted.dataDirectory
-        && (isMariaDb ? says.text(u"history").contains(QStringLiteral("-%1-").arg(demoted.serverId))
-                      : says.text(u"history") == demoted.serverUuid);
-    return isSame && says.number(u"id") != demoted.serverId ? std::optional(quint32(says.number(u"id"))) : std::nullopt;
-}
-
-Status checkIsDemoted(Session &link, const Instance &demoted)
-{
-    const Answer answer = link.ask(QStringLiteral("SELECT @@GLOBAL.server_id AS id"));
-    if (answer.error)
-        return *answer.error;
-    const qint64 id = answer.sets.first().number(QStringLiteral("id"), 0);
-    if (demoted.serverId == 0 || id == demoted.serverId)
-        return Done{};
-    return Error{ErrorCode::Conflict,
-                 QStringLiteral("another server responds there now (server_id %1, not %2) and is left alone")
-                     .arg(id)
-                     .arg(demoted.serverId),
-                 0};
-}
-
 } // namespace
 
 bool saysReadOnly(Session &link)
@@ -145,17 +122,18 @@ Result<WritingEnded> endWriting(Session &link, const Instance &demoted, std::uni
         return mayStillWait && endGivenUpStatement(job.link) ? Status(Done{}) : done;
     };
     BATON_CHECK(makeReadOnly(demoted));
-    if (const Status same = checkIsDemoted(link, demoted); !same.ok()) {
-        const std::optional<quint32> id =
-            same.error().code == ErrorCode::Conflict ? newIdOf(link, demoted) : std::nullopt;
-        if (!id)
-            return same.error();
-        Instance withNewId = demoted;
-        withNewId.serverId = *id; // the statement has changed nothing, since it names the old one
-        BATON_CHECK(makeReadOnly(withNewId));
-        BATON_CHECK(checkIsDemoted(link, withNewId));
+    bool isCurrent = job.look().ok();
+    // The statement has changed nothing on a server with other ids, such as an old master that was restored from a copy.
+    if (isCurrent && demoted.serverId != 0 && conditionFor(job.instance) != conditionFor(demoted)) {
+        if (!isSameMember(demoted, job.instance))
+            return Error{ErrorCode::Conflict,
+                         QStringLiteral("another server responds there now (server_id %1), and is left alone")
+                             .arg(job.instance.serverId)};
+        BATON_CHECK(makeReadOnly(Instance(job.instance)));
+        isCurrent = job.look().ok();
     }
-    const bool isCurrent = job.look().ok(); // the server is read-only in any case
+    if (!isCurrent && !saysReadOnly(link))
+        return Error{ErrorCode::Unreachable, QStringLiteral("it does not confirm that it is read-only")};
     QString text = QStringLiteral("made read-only");
     if (ended > 0)
         text += QStringLiteral("; %1 sessions that kept it from being so were ended").arg(ended);

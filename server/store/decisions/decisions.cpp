@@ -94,6 +94,8 @@ Result<StandingDecisions> DecisionTable::readAll(Wall now)
         BATON_CHECK(readServerMarks(m_database, now, d));
         BATON_CHECK(readClusterNames(m_database, d));
         BATON_CHECK(readPausesAndBrake(m_database, now, d));
+        BATON_TRY(clusters, m_clusters.readAll());
+        d.clusters = clusters;
         BATON_TRY(records, ServerRecordTable(m_database).readAll());
         for (const auto &[key, record] : records.asKeyValueRange())
             d.marks[key].record = SharedRecord(record);

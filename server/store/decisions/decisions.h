@@ -5,6 +5,7 @@
 #include "model/analysis/failoverbrake.h"
 #include "model/topology/instance.h"
 #include "server/store/sql/database.h"
+#include "server/store/tables/clusterrecordtable.h"
 
 #include <QHash>
 
@@ -19,7 +20,8 @@ struct StandingDecisions {
     QHash<QString, QString> aliasOverride;   ///< the manual overrides alone
     QHash<QString, QString> virtualNames;    ///< host → the name to replicate from instead (hostname_unresolve)
     QHash<QString, QStringList> formerNames; ///< cluster name → those it had before its master was replaced
-    bool globallyDisabled = false;           ///< global_recovery_disable has a row
+    ClusterRecords clusters;
+    bool globallyDisabled = false; ///< global_recovery_disable has a row
     FailoverBrake brake;
 };
 
@@ -44,6 +46,7 @@ public:
 
 private:
     Database &m_database;
+    ClusterRecordTable m_clusters{m_database};
 };
 
 } // namespace baton

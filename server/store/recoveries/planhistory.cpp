@@ -177,23 +177,6 @@ Result<bool> PlanTable::isPromotionInDoubt(const InstanceKey &server)
     return isInDoubt;
 }
 
-Result<std::optional<Wall>> PlanTable::becameMasterAt(const InstanceKey &server, Wall since)
-{
-    QString uid;
-    Wall at;
-    BATON_CHECK(m_database.read(
-        QStringLiteral("select recovery_uid, ended_at from baton_step where target = ? and kind = ? and state = 'done' "
-                       "and ended_at > ? order by ended_at desc limit 1"),
-        {sqlText(keyToText(server)), toString(StepKind::ResetReplication), toMicroseconds(since)}, [&](const Row &row) {
-            uid = row.text(0);
-            at = fromMicroseconds(row.number(1));
-        }));
-    if (uid.isEmpty())
-        return std::optional<Wall>();
-    BATON_TRY(by, plan(uid));
-    return by.successor == server ? std::optional(at) : std::nullopt;
-}
-
 Result<std::optional<Wall>> PlanTable::closedByHand(const InstanceKey &server)
 {
     QString uid;

@@ -7,6 +7,7 @@
 
 namespace baton {
 
+struct StoredCluster;
 struct StoredRecord;
 
 /// Records what a running plan does. Every record also shows that the plan's process lives. Once another process has taken the plan
@@ -35,6 +36,7 @@ public:
     /// The name that replicas of this host are to be pointed to (register-hostname-unresolve); empty for none.
     virtual Result<QString> virtualNameOf(const QString &host) = 0;
     virtual Result<StoredRecord> recordOf(const InstanceKey &server) = 0;
+    virtual Result<StoredCluster> clusterRecord(const QString &id) = 0;
     /// The steps on this server that were done after that time, in plans that have succeeded.
     virtual Result<QList<Step>> stepsDoneSince(const InstanceKey &server, Wall since) = 0;
     /// False while a node runs that does not know PendingRepair.

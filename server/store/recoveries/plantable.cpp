@@ -446,6 +446,11 @@ Result<StoredRecord> PlanTable::recordOf(const InstanceKey &server)
     return ServerRecordTable(m_database).read(server);
 }
 
+Result<StoredCluster> PlanTable::clusterRecord(const QString &id)
+{
+    return ClusterRecordTable(m_database).read(id);
+}
+
 Status PlanTable::beginStep(const StepRecord &record)
 {
     if (ReplicatedLog *log = m_database.log())

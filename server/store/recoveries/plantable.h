@@ -77,6 +77,7 @@ public:
     Result<Promotion> promotionOver(const InstanceKey &master) override;
     Result<QString> virtualNameOf(const QString &host) override;
     Result<StoredRecord> recordOf(const InstanceKey &server) override;
+    Result<StoredCluster> clusterRecord(const QString &id) override;
     Result<QList<Step>> stepsDoneSince(const InstanceKey &server, Wall since) override;
     bool storesRepairs() const override { return !m_storesRepairs || m_storesRepairs(); }
     /// Call it before any plan runs. Without it, repairs are always stored.
@@ -111,8 +112,6 @@ public:
     Result<std::optional<Wall>> closedByHand(const InstanceKey &server);
     /// When the newest step began that made `server` writeable in place of another master; nothing when there is none.
     Result<std::optional<Wall>> lastPromotionOf(const InstanceKey &server);
-    /// When `server` last forgot its master as the successor in a plan, if that was after `since`.
-    Result<std::optional<Wall>> becameMasterAt(const InstanceKey &server, Wall since);
     /// Whether a step has attached `server` to a master since then. A replaced master that was is a replica again: attaching takes
     /// for granted that it has no transactions which its new master lacks.
     Result<bool> wasAttachedSince(const InstanceKey &server, Wall since);

@@ -56,11 +56,12 @@ auto extrasOf(const Server &server)
     // Only the server's record has that. A node that was down when it ended must not bring it back.
     ServerPast past = server.observation.past;
     past.startsWritable = past.filtersBinlog = past.startsWithoutReplicaSide = false;
-    return std::tuple(
-        server.observation.origin, instance.group.offlineFrom, instance.group.isGalera, instance.group.hasOwnGtids,
-        instance.offlineMode, instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync, past,
-        instance.replication.stall, server.observation.address.isEmpty() ? LastSeen() : LastSeen::of(server),
-        stoppedChannelsOf(instance), instance.hasInnoDbBinlog, instance.isAtConnectionLimit);
+    return std::tuple(server.observation.formerCluster, instance.group.offlineFrom, instance.group.isGalera,
+                      instance.group.hasOwnGtids, instance.offlineMode,
+                      instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync, past,
+                      instance.replication.stall,
+                      server.observation.address.isEmpty() ? LastSeen() : LastSeen::of(server),
+                      stoppedChannelsOf(instance), instance.hasInnoDbBinlog, instance.isAtConnectionLimit);
 }
 
 /// Empty when all have their defaults.
@@ -70,10 +71,9 @@ QString extrasText(const Server &server)
         return {};
     const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync, past, stall, lastSeen, channels,
                 innoDbBinlog, atConnectionLimit] = extrasOf(server);
-    QJsonObject json{{u"origin"_s, origin.clusterName}, {u"left"_s, toMicroseconds(origin.left)},
-                     {u"offlineFrom"_s, offlineFrom},   {u"galera"_s, isGalera},
-                     {u"ownGtids"_s, hasOwnGtids},      {u"offlineMode"_s, offlineMode},
-                     {u"afterSync"_s, afterSync},       {u"stall"_s, int(stall)}};
+    QJsonObject json{{u"origin"_s, origin},        {u"offlineFrom"_s, offlineFrom}, {u"galera"_s, isGalera},
+                     {u"ownGtids"_s, hasOwnGtids}, {u"offlineMode"_s, offlineMode}, {u"afterSync"_s, afterSync},
+                     {u"stall"_s, int(stall)}};
     // Also in the server's record, which is not written while a node of an earlier version runs.
     const QJsonObject pastJson = toJson(past);
     for (auto member = pastJson.begin(); member != pastJson.end(); ++member)
@@ -111,12 +111,12 @@ Status saveInstanceExtras(Database &database, const QList<ServerPtr> &servers,
     return Done{};
 }
 
-Status saveOrigin(Database &database, const InstanceKey &key, const Origin &origin)
+Status saveFormerCluster(Database &database, const InstanceKey &key, const QString &name, Wall now)
 {
     Server server;
     server.instance.key = key;
-    server.observation.origin = origin;
-    return KeyValueTable(database).set(extrasKey(server), extrasText(server), origin.left);
+    server.observation.formerCluster = name;
+    return KeyValueTable(database).set(extrasKey(server), extrasText(server), now);
 }
 
 Status loadInstanceExtras(Database &database, QList<Server> &servers)
@@ -127,7 +127,7 @@ Status loadInstanceExtras(Database &database, QList<Server> &servers)
         if (row == rows.cend())
             continue;
         const QJsonDocument json = QJsonDocument::fromJson(row->toUtf8());
-        server.observation.origin = {json[u"origin"].toString(), fromMicroseconds(json[u"left"].toInteger())};
+        server.observation.formerCluster = json[u"origin"].toString();
         server.instance.group.offlineFrom = json[u"offlineFrom"].toString();
         server.instance.group.isGalera = json[u"galera"].toBool();
         server.instance.group.hasOwnGtids = json[u"ownGtids"].toBool();

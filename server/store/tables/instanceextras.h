@@ -13,8 +13,8 @@ namespace baton {
 Status saveInstanceExtras(Database &database, const QList<ServerPtr> &servers,
                           const QHash<InstanceKey, ServerPtr> &stored);
 
-/// Stores the origin of a server that has not been probed yet.
-Status saveOrigin(Database &database, const InstanceKey &key, const Origin &origin);
+/// Stores Observation::formerCluster for a server that has not been probed yet.
+Status saveFormerCluster(Database &database, const InstanceKey &key, const QString &name, Wall now);
 
 Status loadInstanceExtras(Database &database, QList<Server> &servers);
 

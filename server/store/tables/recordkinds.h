@@ -22,6 +22,8 @@ inline constexpr QLatin1StringView kSemiSyncUnder("baton/semi-sync/");
 inline constexpr QLatin1StringView kIdentitiesUnder("baton/identities/");
 /// Before a server's name: its ServerRecord.
 inline constexpr QLatin1StringView kServerRecordsUnder("baton/records/");
+/// Before a cluster's id: its ClusterRecord. A long one continues below that key, after a slash and a number.
+inline constexpr QLatin1StringView kClustersUnder("baton/clusters/");
 /// Before a server's name: the UID of the latest recovery in which orchestrator replaced or lost it, once Baton has read that.
 inline constexpr QLatin1StringView kImportedUnder("baton/imported/");
 /// Before a master's name: its cluster's failover pause.
@@ -87,6 +89,7 @@ inline constexpr std::array kRecordKinds{
     RecordKind{kSemiSyncUnder,         true,      false,    Expiry::Never}, // later masters inherit the newest one
     RecordKind{kIdentitiesUnder,       true,      false,    Expiry::WhenServerIsForgotten},
     RecordKind{kServerRecordsUnder,    true,      true,     Expiry::WhenServerIsForgotten}, // a restore makes them unconfirmed
+    RecordKind{kClustersUnder,         true,      true,     Expiry::Never}, // its writer deletes it
     RecordKind{kImportedUnder,         true,      true,     Expiry::WhenServerIsForgotten},
     RecordKind{kPausesUnder,           true,      true,     Expiry::WhenPauseHasEnded},
     RecordKind{kJobsUnder,             true,      false,    Expiry::WhenJobHasEnded},

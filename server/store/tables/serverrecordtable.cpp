@@ -61,20 +61,24 @@ Status ServerRecordTable::forgetFacts(const QList<InstanceKey> &keys, Wall now)
     return Done{};
 }
 
-Status changeRecords(DecisionLog &log, const QString &originator, Wall now, const QList<RecordChange> &changes)
+Status changeRecords(DecisionLog &log, const QString &originator, Wall now, const QList<RecordChange> &changes,
+                     const QList<ClusterChange> &clusters)
 {
     QList<KeyValue> expected, rows;
     for (const RecordChange &change : changes) {
         rows << recordRow(change.before.key, change.after);
         expected << KeyValue{rows.last().key, change.before.text};
     }
+    for (const ClusterChange &change : clusters)
+        change.addTo(expected, rows);
     if (rows == expected)
         return Done{};
     const Outcome outcome = log.submit(decision::replaceKeyValues(originator, now, expected, rows));
     if (outcome.applied())
         return Done{};
     return Error{outcome.state == Outcome::State::Rejected ? ErrorCode::Conflict : ErrorCode::Storage,
-                 u"cannot store the record of %1: %2"_s.arg(changes.first().before.key.toString(), outcome.message)};
+                 u"cannot store the record of %1: %2"_s.arg(
+                     changes.isEmpty() ? u"a cluster"_s : changes.first().before.key.toString(), outcome.message)};
 }
 
 RecordChange withDurability(const StoredRecord &before, std::optional<DurabilityRecord> durability)

@@ -4,6 +4,7 @@
 
 #include "model/durability/serverrecord.h"
 #include "server/store/decisions/decisionlog.h"
+#include "server/store/tables/clusterrecordtable.h"
 
 namespace baton {
 
@@ -38,7 +39,8 @@ struct RecordChange {
 };
 
 /// Stores all changes, or none: Conflict if one of the records is no longer as it was read. After any other error they may be stored.
-Status changeRecords(DecisionLog &log, const QString &originator, Wall now, const QList<RecordChange> &changes);
+Status changeRecords(DecisionLog &log, const QString &originator, Wall now, const QList<RecordChange> &changes,
+                     const QList<ClusterChange> &clusters = {});
 
 /// The change that gives a server this DurabilityRecord, or none, and keeps the rest of its record.
 RecordChange withDurability(const StoredRecord &before, std::optional<DurabilityRecord> durability);

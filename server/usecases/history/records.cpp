@@ -5,6 +5,7 @@
 #include "model/assessment/replicationtrouble.h"
 #include "model/jobs/job.h"
 #include "model/json/jsontext.h"
+#include "model/membership/clusterrecord.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/tables/coordinatestable.h"
 #include "server/store/tables/keyvaluetable.h"
@@ -72,7 +73,10 @@ static void addJob(OpenItems &items, const Cluster &cluster, const Job &job)
 /// A cluster changes its name with its master, and can get another alias.
 static bool wasRecoveredIn(const Cluster &cluster, const QString &alias, const InstanceKey &successor)
 {
-    return (!alias.isEmpty() && alias == cluster.alias) || cluster.find(successor)
+    // A server that was the master of another cluster once has joined this one as a replica.
+    const ClusterMember *member = memberOf(cluster, successor);
+    const bool hasLed = member == nullptr || member->wasMaster || cluster.record->master == successor;
+    return (!alias.isEmpty() && alias == cluster.alias) || (cluster.find(successor) && hasLed)
         || cluster.formerNames.contains(successor.toString());
 }
 

@@ -85,13 +85,10 @@ class Verdicts(WithVerdicts):
         old.fault("kill9")
         new.sql(f"STOP {self.kind.replica_word}; RESET {self.kind.replica_word} ALL; SET GLOBAL read_only = OFF")
         self.baton.resume()
-        advice = self.await_output(f"{new.address} has become the master.*\n  Next: (.*)", "explain", old.address)[1]
-        move, rejoin = (shlex.split(command)[1:] for command in re.findall("`(.*?)`", advice))
-        subprocess.run([self.baton.binary, "--api", self.baton.settings["ListenAddress"], *move], check=True, timeout=LIMIT,
-                       stdout=subprocess.DEVNULL)
-        self.assertTrue(servers.follows(replica, new))
+        self.follow_advice(f"{new.address} has become the master")
+        self.wait(lambda: servers.follows(replica, new), LIMIT, "the replica stays below the old master")
         old.fault("start")
-        self.verb(0, *rejoin, "--yes")
+        self.follow_advice("does not replicate yet")
         self.await_verdict("ok")
         self.assertIs(self.settled(), new)
 

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/membership/clusterrecord.h"
 #include "server/background/housekeeping/maintenancejobs.h"
 #include "server/store/tables/nametable.h"
 #include "tests/support/fleetbuilder.h"
@@ -48,6 +49,15 @@ struct Maintained {
         Latch latch;
         watch.settle([&latch] { latch.open(); });
         QVERIFY(latch.wait());
+    }
+    /// The record of a cluster with these servers.
+    void record(const QString &master, const QString &other)
+    {
+        const ClusterRecord stored{
+            .id = QStringLiteral("id"), .master = keyOf(master), .members = {{keyOf(master), {}}, {keyOf(other), {}}}};
+        FleetMarks marks;
+        marks.records.insert(stored.id, std::make_shared<const ClusterRecord>(stored));
+        watch.setMarks(marks);
     }
     /// A service that has been restarted on the same store, and knows these names.
     std::unique_ptr<MaintenanceJobs> restarted(HostnameResolver &known)
@@ -206,18 +216,19 @@ private Q_SLOTS:
         const QString m = QStringLiteral("m:3306");
         VERIFY_OK(node.name("cluster_alias", "alias", m, QStringLiteral("shop"), 1h));
         FleetBuilder fleet;
-        fleet.master(QStringLiteral("r")).with([&](Server &server) {
-            server.observation.origin = {m, node.clock.wall()};
-        });
+        fleet.master(QStringLiteral("r"));
+        fleet.master(m).fails();
+        node.record(m, QStringLiteral("r"));
         node.show(fleet);
         node.maintenanceJobs.tick(true);
-        QVERIFY(node.decisions.decisions(node.clock.wall()).clusterAlias.isEmpty());
+        QVERIFY(!node.decisions.decisions(node.clock.wall()).clusterAlias.contains(QStringLiteral("r:3306")));
     }
 
     void aDeadMasterLosesItsAliasOnlyToItsSuccessor()
     {
         const QString m = QStringLiteral("m:3306"), r = QStringLiteral("r:3306"), shop = QStringLiteral("shop");
-        const auto newHolder = [&](const QString &holder, const std::function<void(ServerBuilder &, Wall)> &shape) {
+        const auto newHolder = [&](const QString &holder, const QString &recorded,
+                                   const std::function<void(ServerBuilder &, Wall)> &shape) {
             Maintained node;
             (void)node.name("cluster_alias", "alias", holder, shop, 1min);
             FleetBuilder fleet;
@@ -228,20 +239,20 @@ private Q_SLOTS:
             });
             ServerBuilder &other = fleet.master(r);
             other.server().instance.suggestedClusterAlias = shop;
-            other.server().observation.origin = {m, node.clock.wall()};
+            node.record(recorded, recorded == m ? r : m);
             shape(other, node.clock.wall());
             node.show(fleet);
             node.maintenanceJobs.tick(true);
             return node.decisions.decisions(node.clock.wall()).clusterAlias.key(shop, holder);
         };
-        QCOMPARE(newHolder(m, [](ServerBuilder &, Wall) {}), r);
-        QCOMPARE(newHolder(m, [](ServerBuilder &candidate, Wall) { candidate.server().instance.readOnly = true; }), m);
-        QCOMPARE(newHolder(m, [](ServerBuilder &splitOff, Wall) { splitOff.server().observation.origin.left = {}; }),
+        QCOMPARE(newHolder(m, r, [](ServerBuilder &, Wall) {}), r);
+        QCOMPARE(newHolder(m, r, [](ServerBuilder &candidate, Wall) { candidate.server().instance.readOnly = true; }),
                  m);
+        QCOMPARE(newHolder(m, m, [](ServerBuilder &, Wall) {}), m);
         const auto rolledBack = [&m](ServerBuilder &candidate, Wall now) {
             candidate.below(m).server().observation.lastSeenWall = now;
         };
-        QCOMPARE(newHolder(r, rolledBack), m);
+        QCOMPARE(newHolder(r, m, rolledBack), m);
     }
 
     /// A server has moved to another cluster and become its master, and ClusterNameToAlias still has its name.

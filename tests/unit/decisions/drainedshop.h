@@ -6,6 +6,7 @@
 #include "model/drains/draintags.h"
 #include "model/durability/serverrecord.h"
 #include "model/topology/drainedservers.h"
+#include "tests/support/recordedsnapshot.h"
 #include "tests/unit/decisions/planscenario.h"
 
 namespace baton::test::scenario {
@@ -18,6 +19,7 @@ struct DrainedShop {
     std::optional<DurabilityRecord> record;
     JobRules rules;
     FleetSnapshot snapshot;
+    bool hasStray = false;
     DrainView view{snapshot, rules, Wall(1'800'000'000s)};
     DrainStatus status{
         {2, {DrainSelection::Kind::Host, a}, QStringLiteral("anna"), QStringLiteral("kernel"), view.now}};
@@ -52,9 +54,10 @@ struct DrainedShop {
     /// A server of `main` that replicates from nothing, and that Baton has yet to repair.
     void addStray(const QString &host)
     {
-        ServerRecord stray;
-        stray.repair.emplace().master = keyOf(m);
-        wiki.master(host + QStringLiteral(":3307")).server().marks.record = SharedRecord(stray);
+        Server &stray = wiki.master(host + QStringLiteral(":3307")).server();
+        stray.instance.readOnly = true;
+        stray.observation.formerCluster = keyOf(m).toString();
+        hasStray = true;
     }
     void tag(const QString &name, QStringView tag, const QString &value)
     {
@@ -102,13 +105,15 @@ struct DrainedShop {
         server(m).marks.record = SharedRecord({record});
         Cluster first = fleet.cluster(), second = wiki.cluster();
         first.formerNames = formerNames;
-        second.alias = QStringLiteral("wiki");
+        second.alias = hasStray ? second.name : QStringLiteral("wiki");
         snapshot = test::snapshotOf(first);
         if (!second.servers.isEmpty()) {
             const FleetSnapshot more = test::snapshotOf(second);
             snapshot.servers.insert(more.servers);
             snapshot.clusters.insert(more.clusters);
         }
+        if (hasStray)
+            snapshot = withRecords(snapshot);
         view.drains = others + QList{drain};
         return view;
     }

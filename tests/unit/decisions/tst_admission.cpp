@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/admission.h"
 #include "tests/support/fleetbuilder.h"
+#include "tests/support/recordedsnapshot.h"
 #include "tests/support/testmain.h"
 
 using namespace baton;
@@ -32,7 +33,7 @@ class TstAdmission : public QObject
         const FleetSnapshot other = snapshotOf(successor);
         fleet.servers.insert(other.servers);
         fleet.clusters.insert(other.clusters);
-        return fleet;
+        return withRecords(fleet);
     }
 
 private Q_SLOTS:

@@ -94,7 +94,10 @@ private Q_SLOTS:
     static void makePair(FleetBuilder &fleet)
     {
         build(fleet);
-        fleet.find(m).below(b).with([](Server &one) { one.instance.readOnly = false; });
+        fleet.find(m).below(b).with([](Server &one) {
+            one.depth = 0;
+            one.instance.readOnly = false;
+        });
         fleet.find(b).with([](Server &one) { one.marks.promotionRule = PromotionRule::PreferNot; });
     }
 

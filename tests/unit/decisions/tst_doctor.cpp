@@ -284,7 +284,7 @@ private Q_SLOTS:
             for (const Check &check : p.checks())
                 untested.removeAll(check.rule);
         }
-        QCOMPARE(untested, QStringList{u"detached"_s});
+        QCOMPARE(untested, (QStringList{u"split-brain"_s, u"detached"_s})); // these need other trees
     }
 
     void aDetachedOldMasterIsToldToRejoin()

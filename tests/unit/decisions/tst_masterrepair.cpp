@@ -192,28 +192,21 @@ private Q_SLOTS:
     {
         FleetBuilder now;
         build(now);
-        FleetSnapshot fleet = snapshotOf(now);
-        Cluster cluster = now.cluster();
-        cluster.formerNames = {u"old:3306"_s};
-        FleetBuilder former;
-        former.master(u"old"_s);
-        const auto writers = [&] {
-            fleet.servers.insert(keyOf(u"old"_s), former.cluster().servers.first());
-            return formerMastersWriting(fleet, cluster);
-        };
-        QCOMPARE(writers(), QStringList(u"old:3306"_s));
-        FailoverTerms terms;
-        terms.writersElsewhere = writers();
         now.find(m).with([](Server &one) {
             one.observation = ServerBuilder(u"any"_s, 1).server().observation;
             one.instance.readOnly = true;
         });
-        refuses(planNonWriteableMaster(now.cluster(), keyOf(m), Policy(), kNow, terms),
-                u"old:3306 accepts writes, which was the master before m:3306"_s);
-        former.find(u"old"_s).with([](Server &one) { one.instance.readOnly = true; });
-        QVERIFY(writers().isEmpty());
-        former.find(u"old"_s).fails().with([](Server &one) { one.instance.readOnly = false; });
-        QVERIFY2(writers().isEmpty(), "it is made read-only when it is back");
+        ServerBuilder old(u"old"_s, 9);
+        old.server().marks.downtime = Downtime{{}, kLostInRecovery.toString(), {}, {}};
+        const auto planned = [&] {
+            Cluster cluster = now.cluster();
+            cluster.formerNames = {u"old:3306"_s};
+            cluster.relatives = {std::make_shared<const Server>(old.server())};
+            return planNonWriteableMaster(cluster, keyOf(m), Policy(), kNow, {});
+        };
+        refuses(planned(), u"old:3306 accepts writes, which was the master before m:3306"_s);
+        old.fails();
+        QVERIFY2(planned().ok(), "it is made read-only when it is back");
     }
 
     void whoAcknowledges_data()

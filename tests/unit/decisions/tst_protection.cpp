@@ -143,10 +143,8 @@ private Q_SLOTS:
         ProtectedShop shop;
         QVERIFY(shop.readiness().protection.reason.isEmpty());
         Cluster cluster = shop.fleet.cluster();
-        cluster.otherMasters << OtherMaster{keyOf(u"x"_s), {}};
+        cluster.otherMasters << keyOf(u"x"_s);
         QCOMPARE(protectionOf(cluster, *cluster.master(), shop.policy).reason, u"split-brain"_s);
-        cluster.otherMasters.first().isNamedApart = true;
-        QCOMPARE(protectionOf(cluster, *cluster.master(), shop.policy).reason, QString());
     }
 
     void onlyAPolicyRulesOutAReplicaThatSkipsMarkedEvents()

@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
 #include "model/analysis/rules.h"
+#include "model/membership/recordupdates.h"
+#include "model/membership/relatives.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/failover/masterrepair.h"
-#include "model/topology/lineage.h"
 #include "model/topology/restoredservers.h"
 #include "tests/unit/decisions/planscenario.h"
 
@@ -116,9 +117,15 @@ private Q_SLOTS:
         FleetBuilder next;
         next.master(c);
         next.replica(a);
-        QList<Cluster> clusters{old.cluster(), next.cluster()};
-        findOtherMasters(clusters);
-        const Facts facts = countFacts(clusters.first(), *clusters.first().master(), Policy());
+        FleetSnapshot fleet = snapshotOf(old.cluster());
+        fleet.servers.insert(snapshotOf(next.cluster()).servers);
+        fleet.clusters.insert(snapshotOf(next.cluster()).clusters);
+        const ClusterRecords records = updatedRecords(fleet, {});
+        QCOMPARE(records.size(), 1);
+        Cluster left = old.cluster(), right = next.cluster();
+        left.record = right.record = *records.cbegin();
+        left = withRelatives(left, {std::make_shared<const Cluster>(right)});
+        const Facts facts = countFacts(left, *left.master(), Policy());
         int row = 0;
         QCOMPARE(toString(decide(facts, Policy(), &row)), u"TwoWriteableMasters"_s);
         QVERIFY(!isOnlyTold(row));

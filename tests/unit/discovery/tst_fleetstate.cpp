@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/membership/recordupdates.h"
 #include "server/discovery/fleetstate.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/testmain.h"
@@ -366,8 +367,11 @@ private Q_SLOTS:
                 QStringList words{cluster->name, cluster->alias, cluster->successorCluster, cluster->aliasHolder,
                                   cluster->domain};
                 words << cluster->formerNames << QString::number(cluster->formerNamesWithin.size());
-                for (const OtherMaster &other : cluster->otherMasters)
-                    words << other.key.host << QString::number(other.isWritable);
+                words << (cluster->record ? cluster->record->id : QString());
+                for (const InstanceKey &other : cluster->otherMasters)
+                    words << other.host;
+                for (const ServerPtr &relative : cluster->relatives)
+                    words << relative->key().host << QString::number(relative == fleet.find(relative->key()));
                 for (const ServerPtr &server : cluster->servers)
                     words << server->key().host << server->clusterName << server->ancestryUuid
                           << QString::number(server->depth) << QString::number(server->marks.inMaintenance)
@@ -394,6 +398,8 @@ private Q_SLOTS:
             const int kind = random.bounded(8);
             if (kind == 0)
                 marks = randomMarks(random, server.key(), keyOf(name(master)), marks);
+            if (step % 16 == 0)
+                marks.records = updatedRecords(*previous, Wall(std::chrono::seconds(step)));
             for (FleetState *state : {&some, &all}) {
                 state->setMarks(marks);
                 if (kind == 1)

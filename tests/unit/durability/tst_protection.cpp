@@ -151,10 +151,8 @@ private Q_SLOTS:
         C c;
         Cluster cluster = clusterAfter(c, [](C &) {});
         const auto protection = [&] { return protectionOf(cluster, *cluster.find(keyOf(u"m"_s)), c.policy); };
-        cluster.otherMasters.emplaceBack().key = keyOf(u"old"_s);
-        cluster.otherMasters.last().isWritable = false;
         QCOMPARE(protection().reason, u"");
-        cluster.otherMasters.last().isWritable = true;
+        cluster.otherMasters << keyOf(u"old"_s);
         QCOMPARE(protection().reason, u"split-brain");
         QCOMPARE(protection().ifServerFails, u"Each master lacks the writes of the other.");
     }

@@ -338,6 +338,8 @@ private Q_SLOTS:
         c.builder.find(u"a"_s).threads(ThreadState::Stopped, ThreadState::Running);
         QVERIFY(!need());
         c.instance("a").replication.sqlThread = ThreadState::Stopped;
+        QVERIFY(!need());
+        c.server("a").observation.past.wasInterrupted = true;
         QVERIFY(need() == RepairKind::ResetRelayLog);
         c.record.isRestored = true;
         QVERIFY(!need());

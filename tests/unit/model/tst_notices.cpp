@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/publishing/notices.h"
 #include "tests/support/fleetbuilder.h"
+#include "tests/support/recordedsnapshot.h"
 #include "tests/support/testmain.h"
 
 #include <QRandomGenerator>
@@ -104,22 +105,26 @@ private Q_SLOTS:
         FleetBuilder now, former, detached;
         now.master(u"new"_s);
         now.replica(u"reader"_s);
-        former.master(u"old"_s);
+        former.master(u"old"_s).server().instance.readOnly = true;
         former.replica(u"dead"_s).fails();
-        detached.master(u"apart"_s).server().instance.replication.master = {u"//old"_s, 3306};
+        Instance &apart = detached.master(u"apart"_s).server().instance;
+        apart.replication.master = {u"//old"_s, 3306};
+        apart.readOnly = true;
         Cluster successor = now.cluster();
         successor.alias = u"shop"_s;
         successor.formerNames = {u"old:3306"_s};
         FleetSnapshot fleet = snapshotOf(successor);
         for (const FleetBuilder *left : {&former, &detached}) {
-            fleet.servers.insert(snapshotOf(left->cluster()).servers);
-            fleet.clusters.insert(snapshotOf(left->cluster()).clusters);
+            Cluster tree = left->cluster();
+            tree.alias = tree.name;
+            fleet.servers.insert(snapshotOf(tree).servers);
+            fleet.clusters.insert(snapshotOf(tree).clusters);
         }
         ServerNotices notices;
         ToldServers told;
-        QVERIFY(notices.look(fleet, 10, at(0s), {}, told).isEmpty());
+        QVERIFY(notices.look(withRecords(fleet), 10, at(0s), {}, told).isEmpty());
         QStringList reasons;
-        for (const Notice &one : notices.look(fleet, 10, at(5s), {}, told)) {
+        for (const Notice &one : notices.look(withRecords(fleet), 10, at(5s), {}, told)) {
             QVERIFY(one.data[u"takeOut"].toBool() && one.data[u"cluster"] == u"shop"_s);
             reasons << one.data[u"server"].toString() + u' ' + one.data[u"reason"].toString();
         }

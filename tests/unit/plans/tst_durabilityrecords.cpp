@@ -50,21 +50,21 @@ private Q_SLOTS:
     {
         Records stored;
         QVERIFY(!stored.records.isMasterChangeStored(promotionOf("a")));
-        VERIFY_OK(stored.records.storeMasterChange(promotionOf("a")));
-        VERIFY_OK(stored.records.storeMasterChange(promotionOf("b")));
+        VERIFY_OK(stored.records.storeMasterChange(QString(), promotionOf("a")));
+        VERIFY_OK(stored.records.storeMasterChange(QString(), promotionOf("b")));
         QVERIFY(!stored.of("a") && stored.of("b") && stored.of("m")->successor == key("b"));
         QVERIFY(!stored.records.isMasterChangeStored(promotionOf("a"))
                 && stored.records.isMasterChangeStored(promotionOf("b")));
-        VERIFY_OK(stored.records.withdrawMasterChange(promotionOf("b")));
+        VERIFY_OK(stored.records.withdrawMasterChange(QString(), promotionOf("b")));
         QVERIFY(!stored.of("b") && !stored.of("m")->successor.isValid());
     }
 
     void aServerThatHasBeenTheMasterKeepsItsRecord()
     {
         Records stored;
-        VERIFY_OK(stored.records.storeMasterChange(promotionOf("a")));
+        VERIFY_OK(stored.records.storeMasterChange(QString(), promotionOf("a")));
         VERIFY_OK(storeRecord(stored.store.db(), key("a"), {DurabilityRecord{.masterStartedAt = 5}}));
-        VERIFY_OK(stored.records.storeMasterChange(promotionOf("b")));
+        VERIFY_OK(stored.records.storeMasterChange(QString(), promotionOf("b")));
         QVERIFY(stored.of("a"));
     }
 
@@ -74,7 +74,7 @@ private Q_SLOTS:
         for (const DurabilityPhase phase : {Protected, Unconfirmed, Alone, Ending}) {
             Records stored;
             const Plan plan = promotionOf("a", phase);
-            VERIFY_OK(stored.records.storeMasterChange(plan));
+            VERIFY_OK(stored.records.storeMasterChange(QString(), plan));
             const bool needs = phase == Protected || phase == Unconfirmed;
             QCOMPARE(prepareWrites(stored, plan).valueOr(!needs), needs);
             QCOMPARE(stored.records.needsSemiSync(key("a")), needs);
@@ -86,7 +86,7 @@ private Q_SLOTS:
     {
         Records stored;
         QVERIFY(!prepareWrites(stored, promotionOf("a")).ok());
-        VERIFY_OK(stored.records.storeMasterChange(promotionOf("a")));
+        VERIFY_OK(stored.records.storeMasterChange(QString(), promotionOf("a")));
         VERIFY_OK(stored.store.db().write(u"pragma query_only = 1"_s));
         QVERIFY(!prepareWrites(stored, promotionOf("a")).ok());
     }

@@ -223,7 +223,7 @@ private Q_SLOTS:
         Site s;
         s.put("m", s.record);
         s.planFailoverTo("a");
-        VERIFY_OK(s.records().withdrawMasterChange(s.plan));
+        VERIFY_OK(s.records().withdrawMasterChange(QString(), s.plan));
         QCOMPARE(s.submitted, 0);
     }
 };

@@ -18,13 +18,14 @@ struct Officer : Stagehand {
     }
     void depose()
     {
-        const Status silent = store.db().write(QStringLiteral("update baton_plan_owner set heartbeat = 0")).ok()
-            ? Status(Done{})
-            : Status(Error{ErrorCode::Storage, QStringLiteral("no owner"), 0});
-        const auto taken =
-            PlanTable(store.db(), PlanOwner{QStringLiteral("node2"), QStringLiteral("token2")}).claimPlan(recovery.uid);
-        if (!silent.ok() || !taken.valueOr(false))
-            throw std::runtime_error("node2 does not take over");
+        PlanTable other(store.db(), PlanOwner{QStringLiteral("node2"), QStringLiteral("token2")});
+        // The runner's heartbeat can come between the two statements.
+        for (int attempt = 0; attempt < 10; ++attempt) {
+            if (store.db().write(QStringLiteral("update baton_plan_owner set heartbeat = 0")).ok()
+                && other.claimPlan(recovery.uid).valueOr(false))
+                return;
+        }
+        throw std::runtime_error("node2 does not take over");
     }
     QString planState() { return store.value(QStringLiteral("select state from baton_plan")); }
 };

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/membership/recordupdates.h"
 #include "model/planning/changes/changes.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/recovery/duty.h"
@@ -379,6 +380,8 @@ private Q_SLOTS:
         if (what == u"replaced")
             marks.formerNames[u"d:3306"_s] = {u"a:3306"_s};
         duty.watch.readMarks([&marks] { return marks; });
+        duty.watch.round();
+        marks.records = updatedRecords(*duty.watch.fleet(), duty.clock.wall());
         if (what != u"former")
             set(u"d"_s, u"ON"_s);
         set(u"a"_s, u"ON"_s);

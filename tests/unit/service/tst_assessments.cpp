@@ -471,8 +471,7 @@ private Q_SLOTS:
         site.servers.start(u"a"_s);
         VirtualTime::pass(60s);
         QVERIFY(site.servers.state(u"a"_s).isOn(u"read_only"_s));
-        QVERIFY2(site.verdict().startsWith(u"not-ready, old-master-detached a"), qPrintable(site.verdict()));
-        QCOMPARE(site.followAdvice(), u"");
+        QCOMPARE(site.servers.picture(), u"a<b b*");
         QCOMPARE(site.verdict(), u"ok");
     }
 

@@ -192,10 +192,10 @@ private Q_SLOTS:
         QCOMPARE(shop.service->make(u"set-read-only"_s, u"b"_s), QString());
         QCOMPARE(shop.pictureAfter(90s), u"a b c<a"_s);
         const QString said = shop.service->described();
-        QVERIFY2(said.contains(u"rejoin -i a:3306 -d b:3306"), qPrintable(said));
+        QVERIFY2(said.contains(u"To make it the master: set-writeable -i b:3306"), qPrintable(said));
         QCOMPARE(shop.service->make(u"set-writeable"_s, u"b"_s), QString());
         shop.world.servers.kill(u"a"_s);
-        QCOMPARE(shop.pictureAfter(30s), u"b* (c<a)"_s);
+        QCOMPARE(shop.pictureAfter(30s), u"b* c<b"_s);
     }
 
     /// A hook outlives a Baton that is killed, so a second one would work on the same data directory.

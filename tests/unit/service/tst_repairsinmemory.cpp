@@ -382,7 +382,7 @@ private Q_SLOTS:
         VirtualTime::pass(40s);
         const QString said = site.service->described();
         QVERIFY2(site.servers.mostWriters() == 1, qPrintable(said));
-        QVERIFY2(said.contains(isReset ? u"b:3306 took over from a:3306" : u"b:3306 is a writable replica"),
+        QVERIFY2(said.contains(isReset ? u"b:3306 is a writable master" : u"b:3306 is a writable replica"),
                  qPrintable(said));
         if (!restarts)
             return;

@@ -25,7 +25,7 @@ bool MemoryLife::runSql(const QString &host, QString statements)
             .replace(u"SOURCE"_s, u"MASTER"_s)
             .replace(u"REPLICA"_s, u"SLAVE"_s)
             .replace(u"_source_"_s, u"_master_"_s);
-    return MemoryClient(m_world.servers, server.key, {u"dba"_s, server.isFar}, 5s, 10s).execute(statements).ok();
+    return MemoryClient(m_world.servers, server.key, {u"dba"_s, server.isFar}, 5s, 120s).execute(statements).ok();
 }
 
 void MemoryLife::attachBySql(const QString &host, const QString &source)
@@ -55,16 +55,30 @@ void MemoryLife::promoteBySql(const QString &candidate)
             const MemoryServer server = m_world.servers.state(host);
             return server.hasPower && !server.isOn(u"read_only"_s);
         };
-        return seen.servers.contains(candidate) && seen.writers.isEmpty()
-            && std::ranges::none_of(seen.hanging, mayWrite) && std::ranges::none_of(seen.servers, hasMore);
+        // The guarantee assumes that the servers which the DBA does not reach are no majority.
+        const auto isMissed = [&](const QString &host) {
+            return !seen.servers.contains(host) || !isReached(seen.servers.at(host));
+        };
+        const bool isAllowed = 2 * std::ranges::count_if(m_replicating, isMissed) <= m_replicating.size();
+        return seen.servers.contains(candidate) && seen.writers.isEmpty() && isAllowed
+            && !seen.servers.at(candidate).link.lacksRest && std::ranges::none_of(seen.hanging, mayWrite)
+            && std::ranges::none_of(seen.servers, hasMore);
     };
     for (int second = 0; second < 5 && !isSafe(); ++second)
         VirtualTime::pass(1s);
-    if (!isSafe() || !runSql(candidate, u"STOP REPLICA; RESET REPLICA ALL"_s))
-        return;
-    VirtualTime::pass(200ms);
     if (!isSafe())
         return;
+    // Baton may have been faster meanwhile. The DBA then leaves the candidate as it is.
+    const auto isStillSafe = [&](const QString &statement) {
+        const bool isDone = runSql(candidate, statement);
+        VirtualTime::pass(200ms);
+        m_stopped << candidate;
+        m_outside << candidate;
+        return isDone && isSafe();
+    };
+    if (!isStillSafe(u"STOP REPLICA"_s) || !isStillSafe(u"RESET REPLICA ALL"_s))
+        return;
+    m_stopped.remove(candidate);
     const MemoryServer server = m_world.servers.state(candidate);
     // What only servers that are out of reach have is the DBA's loss.
     m_lost = m_lost.united(m_acknowledged.subtracted(server.executed));

@@ -17,7 +17,8 @@ struct LifeSetup {
     int servers = 3;
     DurabilityPolicy policy = DurabilityPolicy::Unmanaged;
     /// The groups of acts and laws, beside those that every life has.
-    QStringList with{QStringLiteral("restarts"), QStringLiteral("late"), QStringLiteral("power")};
+    QStringList with{QStringLiteral("restarts"), QStringLiteral("late"), QStringLiteral("power"),
+                     QStringLiteral("dba")};
 };
 
 /// A fleet in memory that goes through acts, each of which begins with what the one before has left. Like tests/year, which
@@ -136,6 +137,7 @@ private:
     bool hasBlockers() const;
     QStringList unfinishedRebuilds() const;
     void helpAfter(Duration time);
+    void settleMaster();
     void closeWritableReplicas();
     bool isRefusedWith(QStringView words) const;
     void recoverByHand();
@@ -234,6 +236,7 @@ private:
     Policy &m_policy = m_settings.policy;
     QString m_alias = QStringLiteral("shop");
     QString m_lastMaster = QStringLiteral("a");
+    QStringList m_replicating;                 ///< that master and its replicas, without a drained one
     bool m_mustLiftAgain = false;              ///< the operator's last requests met a node without a quorum
     QString m_marked;                          ///< in the operator's downtime or maintenance
     QString m_nextHook = QStringLiteral("ok"); ///< see roll()

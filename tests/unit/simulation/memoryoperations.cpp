@@ -132,6 +132,8 @@ void MemoryLife::helpAfter(Duration time)
     }
     if (time >= (hasPolicy() ? 30s : 45s) && (hasPolicy() || m_hasLastingFault))
         bringMasterBack();
+    if (time >= 20s)
+        settleMaster();
     if (time >= 30s && !hasPolicy())
         closeWritableReplicas();
     const bool isRefused =
@@ -153,6 +155,36 @@ void MemoryLife::helpAfter(Duration time)
         (void)lift({}, {});
     } else if (look().writers.isEmpty()) {
         recoverByHand();
+    }
+}
+
+/// What the manual asks of a DBA who has promoted a server by SQL, and of one whose restarted master lacks a majority.
+void MemoryLife::settleMaster()
+{
+    const Seen seen = look();
+    const auto isInDoubt = [](const ClusterProblem &one) { return one.what.code == u"replaced-by-hand"; };
+    if (!m_rules.promotedBySql.isEmpty() && !seen.master.isEmpty()) {
+        if (std::ranges::any_of(problemsOfCluster(), isInDoubt))
+            (void)change(u"set-writeable"_s, seen.master);
+        const ClusterPtr cluster = m_service->watch.fleet()->findCluster(m_alias);
+        if (cluster && m_service->real.publisher.publishing().doubts.contains(m_alias))
+            (void)marking().submitMasters(kOperator, {cluster});
+    }
+    // A late promotion has run beside theirs, and Baton pages for it. Commits wait there, so only a kill makes it read-only.
+    for (const QString &host :
+         !m_rules.promotedBySql.isEmpty() && seen.writers.size() > 1 ? seen.writers : QStringList()) {
+        if (seen.servers.at(host).ranUnseenAt != kNever && host != m_rules.promotedBySql
+            && std::ranges::any_of(problemsOfCluster(), isInDoubt)) {
+            m_world.servers.kill(host);
+            m_world.servers.start(host);
+        }
+    }
+    for (const FindingView &view : seen.writers.isEmpty() ? m_service->monitor.findings({}) : QList<FindingView>()) {
+        const auto isAwaited = [&view](const QString &host) { return view.gate.why.contains(host + u":3306"_s); };
+        const QStringList gone =
+            seen.away + seen.hanging + QStringList(m_rules.strangers.cbegin(), m_rules.strangers.cend());
+        if (view.gate.why.contains(u"Baton waits for") && std::ranges::any_of(gone, isAwaited))
+            (void)change(u"set-writeable"_s, view.finding.key().host);
     }
 }
 

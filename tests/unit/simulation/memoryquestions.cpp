@@ -146,6 +146,8 @@ void MemoryLife::settle()
     m_outside << m_lastMaster;
     m_outside.remove(seen.master);
     m_lastMaster = seen.master;
+    m_replicating = seen.followers() << seen.master;
+    m_replicating.removeOne(m_drained);
     m_mayAcceptLoss = false;
     if (m_marked != seen.master) // a recovery may replace its downtime
         m_rules.markedServer.clear();
@@ -179,7 +181,7 @@ bool MemoryLife::isBlocked()
 void MemoryLife::excuseWritesInPromotions()
 {
     for (const auto &[host, gtid] : m_errantWrites.asKeyValueRange()) {
-        if (m_rules.promotionsOf(host) > m_promotions.value(host))
+        if (m_rules.promotionsOf(host) > m_promotions.value(host) || (host != m_lastMaster && host == look().master))
             m_told = m_told.united(setOf(gtid));
     }
 }
@@ -338,7 +340,8 @@ QString MemoryLife::problemsAbout(const QString &host) const
     QString text;
     for (const ClusterProblem &problem : problemsOfCluster()) {
         if (problem.servers.contains(InstanceKey{host, 3306}))
-            text += u" (%1) %2"_s.arg(problem.what.code, toText(problem.what));
+            text +=
+                u" (%1) %2 %3"_s.arg(problem.what.code, toText(problem.what), toText(problem.consequences.value(0)));
     }
     return text;
 }

@@ -100,10 +100,11 @@ private Q_SLOTS:
         FleetBuilder servers = Site::servers(u"db1"_s, u"db2"_s);
         servers.find(u"db2"_s).server().marks.failoverPause = {u"anna"_s, u"move"_s, {}, test::at(qint64(0))};
         QVERIFY2(!servers.cluster().failoverPause(), "db2 was the master of another cluster");
-        servers.find(u"db1"_s).server().observation.origin.clusterName = u"db2:3306"_s;
+        Cluster cluster = servers.cluster();
+        cluster.formerNames = {u"db2:3306"_s};
         Policy policy;
         policy.recoverMasterFilters = {u"*"_s};
-        const Readiness readiness = readinessOf(servers.cluster(), {}, policy, test::at(1s)).value_or(Readiness());
+        const Readiness readiness = readinessOf(cluster, {}, policy, test::at(1s)).value_or(Readiness());
         QCOMPARE(readiness.blockers.value(0).why,
                  u"anna has paused automatic failover until 2026-03-01 12:00:00 UTC (move)"_s);
     }

@@ -1,0 +1,282 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/membership/currentmaster.h"
+
+#include "model/durability/lastcommit.h"
+#include "model/durability/serverrecord.h"
+#include "model/gtid/divergence.h"
+#include "model/membership/memberidentity.h"
+#include "model/topology/fedmasters.h"
+#include "model/topology/skippedtransactions.h"
+
+#include <algorithm>
+
+namespace baton {
+
+namespace {
+
+bool takesWrites(const Server &server)
+{
+    const Contact contact = server.observation.contact;
+    return (contact == Contact::Answered || contact == Contact::Alive) && !server.instance.readOnly;
+}
+
+bool isConnectedOrTrying(const Server &replica)
+{
+    return replica.observation.valid() && replica.instance.replication.master.isValid()
+        && replica.instance.replication.ioThread != ThreadState::Stopped;
+}
+
+/// Whether `server` has transactions that `other` lacks. What either has written as a writable server beside the master is left out.
+bool hasMoreOfHistory(const Server &server, const ServerPtr &other, bool isMaster)
+{
+    const QString more = divergenceFrom({other}, server.instance).value_or(Divergence()).gtids;
+    return std::ranges::any_of(more.split(u',', Qt::SkipEmptyParts), [&](const QString &gtids) {
+        return !hasOwnWrites(other->instance, gtids) && (isMaster || !hasOwnWrites(server.instance, gtids));
+    });
+}
+
+class Members
+{
+public:
+    Members(const ClusterRecord &record, const QList<ServerPtr> &servers) : m_record(record), m_servers(servers)
+    {
+        for (const ServerPtr &server : servers)
+            m_byKey.insert(server->key(), server);
+        m_master = m_byKey.value(record.master);
+    }
+
+    CurrentMaster judge() const
+    {
+        if (!m_master)
+            return {MasterState::Recorded, m_record.master};
+        const ServerPtr master = presentMaster();
+        CurrentMaster found{MasterState::Recorded, master->key(), promotedBeside(*master)};
+        if (found.promoted.isEmpty()) {
+            if (master->observation.valid() && identify(m_record, *master) == Identity::Stranger)
+                found = {MasterState::InDoubt, master->key(), {}, MasterDoubt::Stranger};
+            return found;
+        }
+        const bool isReplica =
+            found.promoted.size() == 1 && replicatesFrom(*master, m_byKey.value(found.promoted.first()));
+        if (takesWrites(*master) && !isReplica && identify(m_record, *master) == Identity::Member) {
+            found.promoted.removeIf(
+                [this](const InstanceKey &key) { return !m_byKey.contains(key) || !takesWrites(*m_byKey.value(key)); });
+            found.state = found.promoted.isEmpty() ? MasterState::Recorded : MasterState::TwoMasters;
+            return found;
+        }
+        std::tie(found.doubt, found.cause) = found.promoted.size() > 1
+            ? std::pair(MasterDoubt::SecondCandidate, found.promoted.at(1))
+            : doubtAbout(m_byKey.value(found.promoted.first()), master);
+        found.state = found.doubt == MasterDoubt::None ? MasterState::Changed : MasterState::InDoubt;
+        return found;
+    }
+
+    QList<InstanceKey> missingForMajority() const
+    {
+        QList<InstanceKey> missing;
+        qsizetype voters = 1;
+        for (const auto &[key, member] : m_record.members.asKeyValueRange()) {
+            if (key == m_record.master || !member.wasReplicating)
+                continue;
+            ++voters;
+            if (!confirmsMaster(m_byKey.value(key)))
+                missing << key;
+        }
+        return 2 * missing.size() < voters ? QList<InstanceKey>() : missing;
+    }
+
+private:
+    /// Its source, that one's source, and so on, as far as they are known. A ring is walked once.
+    QList<ServerPtr> above(const Server &server) const
+    {
+        QList<ServerPtr> sources;
+        for (ServerPtr one = m_byKey.value(server.instance.replication.master); one && !sources.contains(one);
+             one = m_byKey.value(one->instance.replication.master))
+            sources << one;
+        return sources;
+    }
+
+    bool replicatesFrom(const Server &replica, const ServerPtr &top) const
+    {
+        return isConnectedOrTrying(replica) && above(replica).contains(top);
+    }
+
+    bool isNewerThanRecord(const Server &server) const
+    {
+        return server.observation.lastSeenWall - server.observation.latency > m_record.changed;
+    }
+
+    /// A plan could not reset the source of its new master, which has started its threads again at a restart.
+    bool awaitsReset(const Server &server) const
+    {
+        const std::optional<PendingRepair> &repair = server.marks.record->repair;
+        return server.key() == m_record.master && repair && repair->source == InstanceKey();
+    }
+
+    /// Co-masters and groups choose their writer themselves. And the source of a master that goes on writing only feeds it.
+    ServerPtr presentMaster() const
+    {
+        const QList<ServerPtr> sources = above(*m_master);
+        if (m_master->isCoMaster || m_master->instance.belongsToGroup()) {
+            Cluster tree;
+            std::ranges::copy_if(m_servers, std::back_inserter(tree.servers),
+                                 [this](const ServerPtr &one) { return one->clusterName == m_master->clusterName; });
+            return isNewerThanRecord(*m_master) ? tree.master() : m_master;
+        }
+        if (sources.isEmpty() || sources.contains(m_master) || !isNewerThanRecord(*m_master))
+            return m_master;
+        const bool isFed = !m_master->instance.readOnly && !isFormerMaster(m_record, sources.last()->key());
+        return isFed || !m_record.hasTakenWrites ? sources.last() : m_master;
+    }
+
+    bool hasGainedReplicas(const Server &server) const
+    {
+        return std::ranges::any_of(m_servers, [&](const ServerPtr &one) {
+            const bool isNew =
+                one == m_master ? !awaitsReset(*one) : m_record.members.value(one->key()).source != server.key();
+            return one->instance.replication.master == server.key() && isNew && isConnectedOrTrying(*one)
+                && isNewerThanRecord(*one);
+        });
+    }
+
+    /// Whether it completes commits that the master lacks, and nobody has detached it for that.
+    bool isSplitBrain(const Server &server, const ServerPtr &master) const
+    {
+        const Instance &instance = server.instance;
+        return server.observation.valid() && instance.replication.master.host.isEmpty()
+            && !instance.semiSync.lacksReplicas()
+            && hasOwnWrites(instance, divergenceFrom({master}, instance).value_or(Divergence()).gtids);
+    }
+
+    /// A server also becomes writable by a restart, and Baton detaches a candidate that may have been writable all along.
+    bool hasBecomeMaster(const Server &server, const ClusterMember &member) const
+    {
+        const Instance &instance = server.instance;
+        if (!server.observation.valid() && member.isPromoted)
+            return true;
+        if (instance.readOnly || instance.replication.master.isValid() || instance.belongsToGroup()
+            || instance.isBinlogServer() || !isNewerThanRecord(server)
+            || identify(m_record, server) != Identity::Member)
+            return false;
+        if (hasGainedReplicas(server))
+            return true;
+        if (isPartlyRebuilt(server) || member.wasFedMaster)
+            return false;
+        if (member.standing == MemberStanding::Replica)
+            return !member.wasWritable || !instance.replication.master.isDetached();
+        const Wall started = server.observation.lastSeenWall - std::chrono::seconds(instance.uptimeSeconds);
+        return started < member.readOnlyAt || (member.wasWritable && isSplitBrain(server, m_master));
+    }
+
+    /// The server at the top, if somebody has made the master a replica.
+    ServerPtr followedBy(const Server &master) const
+    {
+        const QList<ServerPtr> sources = above(master);
+        const bool follows = master.instance.readOnly && isConnectedOrTrying(master) && isNewerThanRecord(master)
+            && !awaitsReset(master) && !master.isCoMaster && !sources.isEmpty() && !sources.contains(m_master);
+        return follows ? sources.last() : nullptr;
+    }
+
+    QList<InstanceKey> promotedBeside(const Server &master) const
+    {
+        QList<InstanceKey> promoted;
+        for (const auto &[key, member] : m_record.members.asKeyValueRange()) {
+            const ServerPtr server = m_byKey.value(key);
+            if (key != master.key() && key != m_record.master
+                && (server ? hasBecomeMaster(*server, member) : member.isPromoted))
+                promoted << key;
+        }
+        // That one may not be writable yet, or may have a source of its own.
+        if (const ServerPtr top = followedBy(master);
+            top && promoted.isEmpty() && !isLostInRecovery(top->marks) && identify(m_record, *top) == Identity::Member)
+            promoted << top->key();
+        return promoted;
+    }
+
+    bool mayStillWrite(const Server &master, const Server &promoted) const
+    {
+        if (master.instance.readOnly || identify(m_record, master) != Identity::Member)
+            return master.observation.contact == Contact::Never;
+        const ClusterMember member = m_record.members.value(promoted.key());
+        const bool wasBesideIt = member.standing != MemberStanding::Replica && member.wasWritable;
+        return master.observation.failingSince == kNever || wasBesideIt
+            || master.observation.lastComplete > promoted.observation.roleSince;
+    }
+
+    std::pair<MasterDoubt, InstanceKey> doubtAbout(const ServerPtr &promoted, const ServerPtr &master) const
+    {
+        if (!promoted || (!promoted->observation.valid() && !hasGainedReplicas(*promoted)))
+            return {MasterDoubt::Unreachable, {}};
+        const bool isFollowed = replicatesFrom(*master, promoted);
+        if (!isFollowed && mayStillWrite(*master, *promoted))
+            return {MasterDoubt::MasterMayWrite, master->key()};
+        for (const ServerPtr &server : m_servers) {
+            if (!server->observation.valid() || server == promoted || identify(m_record, *server) != Identity::Member)
+                continue;
+            if (server->instance.replication.master == master->key() && !isFollowed)
+                return {MasterDoubt::ReplicaRemains, server->key()};
+            // What an earlier old master has of its own was lost in its failover.
+            const bool isOld = m_record.members.value(server->key()).standing == MemberStanding::OldMaster;
+            if ((server == master || !isOld) && hasMoreOfHistory(*server, promoted, server == master))
+                return {MasterDoubt::LacksTransactions, server->key()};
+        }
+        const DurabilityRecord *durability = durabilityOf(*master);
+        const Received has = committedOn(promoted->instance);
+        if (durability && countMissing(has, receivedFromText(durability->required, has.counting)) > 0)
+            return {MasterDoubt::LacksTransactions, master->key()};
+        return {MasterDoubt::None, {}};
+    }
+
+    bool confirmsMaster(const ServerPtr &server) const
+    {
+        if (!server || !server->observation.valid() || identify(m_record, *server) != Identity::Member)
+            return false;
+        const InstanceKey &source = server->instance.replication.master;
+        if (!source.isValid() || source == m_record.members.value(server->key()).source)
+            return true;
+        const QList<ServerPtr> sources = above(*server);
+        return sources.contains(m_master)
+            && std::ranges::all_of(sources, [](const ServerPtr &one) { return one->observation.valid(); });
+    }
+
+    const ClusterRecord &m_record;
+    const QList<ServerPtr> &m_servers;
+    QHash<InstanceKey, ServerPtr> m_byKey;
+    ServerPtr m_master; ///< the recorded one
+};
+
+/// The tree and those of its relatives that have the same record.
+QList<ServerPtr> membersOf(const Cluster &tree)
+{
+    QList<ServerPtr> servers = tree.servers;
+    std::ranges::copy_if(tree.relatives, std::back_inserter(servers), [&tree](const ServerPtr &one) {
+        return memberOf(tree, one->key()) != nullptr && !tree.find(one->key());
+    });
+    return servers;
+}
+
+} // namespace
+
+CurrentMaster currentMaster(const ClusterRecord &record, const QList<ServerPtr> &servers)
+{
+    return Members(record, servers).judge();
+}
+
+CurrentMaster currentMaster(const Cluster &tree)
+{
+    if (tree.record)
+        return currentMaster(*tree.record, membersOf(tree));
+    const ServerPtr root = tree.master();
+    ClusterRecord placed{.master = root ? root->key() : InstanceKey(), .changed = Wall::min()};
+    for (const ServerPtr &server : tree.servers)
+        placed.members.insert(server->key(), {});
+    return currentMaster(placed, tree.servers);
+}
+
+QList<InstanceKey> missingForMajority(const Cluster &tree)
+{
+    return tree.record ? Members(*tree.record, membersOf(tree)).missingForMajority() : QList<InstanceKey>();
+}
+
+} // namespace baton

@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/membership/clusterrecord.h"
+
+// Who the master is now. Whatever Baton starts, resumes or rolls back by itself asks this first.
+
+namespace baton {
+
+enum class MasterState {
+    Recorded,   ///< nothing speaks against the recorded master, which may be dead
+    Changed,    ///< somebody has replaced it, and Baton adopts the new one
+    InDoubt,    ///< a person has to say who the master is
+    TwoMasters, ///< another member takes writes beside it
+};
+
+/// Why Baton does not adopt a member that has become a master.
+enum class MasterDoubt {
+    None,
+    Stranger,          ///< no member has, but a server with other data responds as the recorded master
+    Unreachable,       ///< it is down, and no server replicates from it
+    SecondCandidate,   ///< `cause` has become a master too
+    MasterMayWrite,    ///< the recorded master was writable after that, and is not known to be read-only
+    ReplicaRemains,    ///< `cause` still replicates from the recorded master
+    LacksTransactions, ///< that `cause` has, or has acknowledged
+};
+
+struct CurrentMaster {
+    MasterState state = MasterState::Recorded;
+    /// The recorded master; or the server that co-masters, a group or a newly found source have put in its place.
+    InstanceKey master{};
+    QList<InstanceKey> promoted{}; ///< the other members that have become writable masters, ordered by key
+    MasterDoubt doubt = MasterDoubt::None;
+    InstanceKey cause{};
+
+    /// Whether Baton may change sources, and make `master` or its successor writable.
+    bool isSettled() const { return state == MasterState::Recorded || state == MasterState::TwoMasters; }
+    bool mayHavePassedTo(const InstanceKey &server) const { return !isSettled() && promoted.contains(server); }
+};
+
+/// `servers` are the newest responses of the members. One that is left out counts as unreachable, with its recorded state.
+CurrentMaster currentMaster(const ClusterRecord &record, const QList<ServerPtr> &servers);
+
+/// The same for all trees of a cluster. A tree without a record is judged by its shape when it was placed.
+CurrentMaster currentMaster(const Cluster &tree);
+
+/// The members that were replicating when the master last took writes, and that do not confirm it now: they do not respond, or have
+/// been moved below a server that does not. Empty if the others are a majority together with the master.
+QList<InstanceKey> missingForMajority(const Cluster &tree);
+
+} // namespace baton

@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/background/housekeeping/clusterkeeper.h"
+
+#include "server/core/log.h"
+#include "server/store/recoveries/recoveryquestions.h"
+#include "server/store/tables/audittable.h"
+#include "server/store/tables/clusterrecordtable.h"
+#include "server/store/tables/instancetable.h"
+
+#include <ranges>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+/// Whether an open plan is replacing a master of these clusters, or was interrupted while it did.
+static bool hasOpenPromotion(const RecordUpdates &updates, const QList<Plan> &open)
+{
+    return std::ranges::any_of(open, [&updates](const Plan &plan) {
+        return plan.successor.isValid() && std::ranges::any_of(updates, [&plan](const RecordUpdate &update) {
+                   return (update.before ? *update.before : *update.after).members.contains(plan.successor);
+               });
+    });
+}
+
+/// A plan that was made just before the record may have done that.
+static bool showsPromotion(const RecordUpdates &updates)
+{
+    const RecordUpdate &update = updates.first();
+    return update.kind == RecordUpdate::Kind::Adoption
+        || (update.after && std::ranges::any_of(update.after->members, &ClusterMember::isPromoted));
+}
+
+ClusterKeeper::ClusterKeeper(Parts parts, const Policy &policy)
+    : m_parts(std::move(parts))
+    , m_policy(std::make_shared<const Policy>(policy))
+{
+}
+
+void ClusterKeeper::tick()
+{
+    const std::lock_guard lock(m_ticking);
+    const FleetPtr fleet = m_parts.watch.fleet();
+    noteUnseenMasters(*fleet);
+    const QList<RecordUpdates> all = recordUpdates(*fleet, m_parts.clock.wall());
+    if (all.isEmpty())
+        return;
+    if (std::ranges::none_of(all, showsPromotion) || !importPromotions(m_parts.database, writer()).valueOr(true))
+        (void)storeAll(all, *fleet);
+    m_parts.showRecords();
+}
+
+/// Another node has promoted them, and they have died before this one saw that.
+void ClusterKeeper::noteUnseenMasters(const FleetSnapshot &fleet) const
+{
+    for (const ClusterRecordPtr &record : fleet.records) {
+        const ServerPtr master = record->plan.isEmpty() ? nullptr : fleet.find(record->master);
+        if (!master || master->observation.failingSince == kNever || !master->instance.isReplica()
+            || master->observation.lastSeenWall > record->changed + 1s || !m_policy.get()->applyPromotion)
+            continue;
+        if (const auto open = m_parts.plans.openPlans(); open.ok() && !hasOpenPromotion({{record, *record}}, *open))
+            m_parts.noteMaster(master->key());
+    }
+}
+
+Status ClusterKeeper::storeAll(const QList<RecordUpdates> &all, const FleetSnapshot &fleet) const
+{
+    constexpr qsizetype kRecordsPerEntry = 100;
+    BATON_TRY(open, m_parts.plans.openPlans());
+    std::optional<QList<InstanceKey>> listed;
+    RecordUpdates batch;
+    for (const RecordUpdates &updates : all) {
+        const RecordUpdate &first = updates.first();
+        QList<InstanceKey> unknown = first.before ? first.before->members.keys() : QList<InstanceKey>();
+        unknown.removeIf([&fleet](const InstanceKey &key) { return fleet.find(key) != nullptr; });
+        if (!unknown.isEmpty() && !listed) {
+            BATON_TRY(keys, InstanceTable(m_parts.database).keys());
+            listed = keys;
+        }
+        // The watch has yet to take in a server that the backend still lists.
+        if (hasOpenPromotion(updates, open)
+            || std::ranges::any_of(unknown, [&listed](const InstanceKey &key) { return listed->contains(key); }))
+            continue;
+        if (first.kind != RecordUpdate::Kind::Members)
+            (void)changeMaster(first.before);
+        else
+            batch << updates;
+        if (batch.size() >= kRecordsPerEntry)
+            BATON_CHECK(writer().store(std::exchange(batch, {})));
+    }
+    return writer().store(batch);
+}
+
+Status ClusterKeeper::changeMaster(const ClusterRecordPtr &record) const
+{
+    m_parts.watch.awaitSeen(record->members.keys(), m_parts.clock.now());
+    const FleetPtr fleet = m_parts.watch.fleet();
+    const RecordUpdate update = fleet->records.value(record->id) == record
+        ? updatesOf(record, *fleet, m_parts.clock.wall()).value(0)
+        : RecordUpdate();
+    BATON_TRY(open, m_parts.plans.openPlans());
+    if (update.kind == RecordUpdate::Kind::Members || hasOpenPromotion({update}, open))
+        return Done{};
+    BATON_CHECK(writer().changeMaster(update, *fleet, *m_policy.get()));
+    const InstanceKey &master = update.after->master;
+    const bool isAdoption = update.kind == RecordUpdate::Kind::Adoption;
+    const QString message = isAdoption
+        ? u"Somebody has promoted %1 in place of %2, so it is the master now."_s.arg(master.toString(),
+                                                                                     record->master.toString())
+        : u"The servers of the cluster of %1 have other data now, so they count as a new cluster."_s.arg(
+            master.toString());
+    logWarning(message);
+    if (!isAdoption) {
+        m_parts.showRecords();
+        m_parts.endFence(master);
+    }
+    return AuditTable(m_parts.database)
+        .add({0, m_parts.clock.wall(), isAdoption ? u"adopt-master"_s : u"new-cluster"_s, master, master.toString(),
+              message});
+}
+
+Result<bool> importPromotions(Database &database, const ClusterRecordWriter &writer)
+{
+    constexpr Duration kRounding = 2s; // recoveries have whole seconds
+    BATON_TRY(records, ClusterRecordTable(database).readAll());
+    BATON_TRY(latestFirst, RecoveryQuestions(database).ofMastersSince({}));
+    RecordUpdates updates;
+    for (const ClusterRecordPtr &before : std::as_const(records)) {
+        ClusterRecord record = *before;
+        for (const Recovery &one : latestFirst | std::views::reverse) {
+            if (one.uid == record.plan && !one.successful && one.end != Wall{})
+                record = withoutPromotion(record, one.oldMaster);
+            else if (one.successful && one.oldMaster == record.master && one.successor.isValid()
+                     && one.successor != one.oldMaster && one.start > before->changed
+                     && one.end + kRounding > before->created)
+                record = withPromotion(record, one.uid, one.successor, false, one.end);
+        }
+        if (record != *before)
+            updates << RecordUpdate{before, record};
+    }
+    BATON_CHECK(writer.store(updates));
+    return !updates.isEmpty();
+}
+
+} // namespace baton

@@ -1,0 +1,173 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/assessment/assess.h"
+#include "model/assessment/explaining.h"
+#include "server/core/log.h"
+#include "server/store/tables/serverrecordtable.h"
+#include "server/usecases/explain/analysing.h"
+#include "tests/support/testmain.h"
+#include "tests/unit/service/policysite.h"
+
+#include <future>
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+/// The records of clusters, in a whole service on servers in memory.
+class TstMembers : public QObject
+{
+    Q_OBJECT
+
+    static InstanceKey key(const char *host) { return {QLatin1StringView(host), 3306}; }
+
+    struct Site : PolicySite {
+        explicit Site(DurabilityPolicy wanted = DurabilityPolicy::Lossless) : PolicySite(wanted)
+        {
+            servers.write(u"a"_s);
+            (void)service->real.marking.setClusterAlias(u"dba"_s, u"a:3306"_s, u"shop"_s);
+            VirtualTime::pass(10s);
+        }
+
+        StoredCluster stored(const char *member) const
+        {
+            const ClusterRecordPtr record = service->watch.fleet()->clusterOf(key(member))->record;
+            return service->plans.clusterRecord(record ? record->id : QString()).valueOr({});
+        }
+        Status store(const StoredCluster &before, const std::optional<ClusterRecord> &after) const
+        {
+            return changeRecords(service->real.decisionLog, u"test"_s, world.clock.wall(), {}, {{before, after}});
+        }
+
+        /// The alias, the number of servers and the state of each cluster that is listed.
+        QStringList listed() const
+        {
+            const Services &real = service->real;
+            const QList<Explanation> all = explainFleet(fleetFactsOf(real.watched, real.backendSync.node(), policy));
+            const QList<OpenItems> histories = real.records.openItemsOf(all, policy.recoveryBlock).valueOr({});
+            QStringList lines;
+            for (qsizetype i = 0; i < histories.size(); ++i) {
+                const Assessment one = assess(all.at(i), histories.at(i));
+                const qsizetype members = all.at(i).cluster->servers.size() + one.detached.size();
+                lines << u"%1 %2 %3"_s.arg(one.alias).arg(members).arg(toString(one.state()));
+            }
+            lines.sort();
+            return lines;
+        }
+    };
+
+private Q_SLOTS:
+    void initTestCase_data() { addFlavorsOfService(); }
+    void init() { setLogLevel(LogLevel::Fatal); }
+    void cleanup() { setLogLevel(LogLevel::Error); }
+
+    void aClusterKeepsItsNameAndItsMembersThroughoutASwitchover()
+    {
+        for (const DurabilityPolicy policy : {DurabilityPolicy::Unmanaged, DurabilityPolicy::Lossless}) {
+            Site site(policy);
+            QSet<QString> seen;
+            std::atomic<bool> isDone = false;
+            auto watching = std::async(std::launch::async, [&] {
+                for (; !isDone; VirtualTime::pass(500us))
+                    seen << site.listed().join(u", ");
+            });
+            const QString error = site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s);
+            isDone = true;
+            watching.get();
+            QCOMPARE(error, u"");
+            seen -= {u"shop 3 ok"_s, u"shop 3 warning"_s, u"shop 3 not-ready"_s};
+            QCOMPARE(seen.values().join(u"; "), u"");
+        }
+    }
+
+    void aReplicaThatWasRestoredWithoutItsRelayLogStaysStopped()
+    {
+        Site site;
+        site.servers.kill(u"c"_s);
+        site.servers.with(u"c"_s, [](MemoryServer &c) {
+            c.link.isDamaged = true;
+            c.restarts -= 1; // the copy has the binary logs from before the last start
+        });
+        VirtualTime::pass(10s);
+        site.servers.start(u"c"_s);
+        VirtualTime::pass(1min);
+        QCOMPARE(site.servers.picture(), u"a* b<a (c<a)");
+        QCOMPARE(site.service->make(u"rejoin"_s, u"c"_s), u"");
+        QCOMPARE(site.servers.picture(), u"a* b<a c<a");
+    }
+
+    void aForgottenOldMasterIsLeftAlone()
+    {
+        Site site;
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.service->becomes(u"b* c<b"_s), u"b* c<b");
+        VirtualTime::pass(10s);
+        VERIFY_OK(site.service->real.marking.forget(u"dba"_s, key("a")));
+        VirtualTime::pass(10s);
+        site.servers.with(u"a"_s, [](MemoryServer &a) { a.configured[u"read_only"_s] = u"OFF"_s; });
+        site.servers.start(u"a"_s);
+        site.settings.discoverySeeds = {u"a"_s};
+        site.start(DurabilityPolicy::Lossless);
+        VirtualTime::pass(30s);
+        QCOMPARE(site.servers.picture(), u"a* b* c<b");
+        QCOMPARE(site.listed().last(), u"shop 2 ok");
+        QVERIFY(site.service->real.marking.warningOfSeed(key("a")).startsWith(u"Remove \"a\" from DiscoverySeeds"));
+        QCOMPARE(site.service->real.marking.warningOfSeed(key("b")), u"");
+    }
+
+    void anOldMasterThatReplicatesInAnotherClusterIsNoLongerLost()
+    {
+        Site site(DurabilityPolicy::Unmanaged);
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.service->becomes(u"b* c<b"_s), u"b* c<b");
+        site.servers.add(u"x"_s, {});
+        site.servers.add(u"y"_s, u"x"_s);
+        site.service->discover(u"x"_s);
+        site.service->discover(u"y"_s);
+        VirtualTime::pass(10s);
+        site.servers.with(u"a"_s, [y = site.servers.state(u"y"_s)](MemoryServer &a) {
+            a.executed = {};
+            a.log.clear();
+            a.link = y.link;
+        });
+        site.servers.start(u"a"_s);
+        VirtualTime::pass(2min);
+        QVERIFY(!isLostInRecovery(site.service->watch.fleet()->find(key("a"))->marks));
+        QCOMPARE(site.stored("b").record->members.size(), 2);
+        QCOMPARE(site.stored("x").record->members.size(), 3);
+    }
+
+    void aNewLeaderImportsThePromotionsOfEarlierVersions()
+    {
+        Site site;
+        const ClusterRecord before = *site.stored("a").record;
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.service->becomes(u"b* c<b"_s), u"b* c<b");
+        VirtualTime::pass(10s);
+        site.servers.kill(u"b"_s);
+        VERIFY_OK(site.store(site.stored("b"), before));
+        site.start(DurabilityPolicy::Lossless);
+        QCOMPARE(site.service->becomes(u"c*"_s), u"c*");
+        QCOMPARE(site.stored("c").record->epoch, 3);
+    }
+
+    void aLongRecordIsStoredInParts()
+    {
+        Site site;
+        ClusterRecord small{.id = u"long"_s, .master = key("m")};
+        small.members.insert(small.master, {});
+        ClusterRecord large = small;
+        for (int i = 0; i < 1000; ++i)
+            large.members.insert({u"replica-%1.example.com"_s.arg(i), 3306}, {.serverId = quint32(i)});
+        const auto read = [&site] { return site.service->plans.clusterRecord(u"long"_s).valueOr({}); };
+        VERIFY_OK(site.store(read(), large));
+        const StoredCluster inParts = read();
+        QVERIFY(inParts.rows.size() > 1 && inParts.record == large);
+        VERIFY_OK(site.store(inParts, small));
+        QVERIFY(read().rows.size() == 1 && read().record == small);
+        QCOMPARE(site.store(inParts, std::nullopt).error().code, ErrorCode::Conflict);
+    }
+};
+
+BATON_TEST(TstMembers)
+#include "tst_members.moc"
