@@ -180,10 +180,13 @@ private:
     {
         for (const ServerPtr &server : std::as_const(m_servers)) {
             const Observation &seen = server->observation;
-            if (!seen.valid() || server == m_master)
+            if (server == m_master)
                 continue;
             ClusterMember &member = m_record.members[server->key()];
-            member.isPromoted = current.promoted.contains(server->key()) && !server->instance.readOnly;
+            member.isPromoted = (member.isPromoted && !seen.valid())
+                || (current.promoted.contains(server->key()) && !server->instance.readOnly);
+            if (!seen.valid())
+                continue;
             const bool hasRestarted =
                 seen.lastSeenWall - std::chrono::seconds(server->instance.uptimeSeconds) >= member.readOnlyAt;
             if (member.standing != Standing::Replica && server->instance.readOnly && hasRestarted) {

@@ -3,6 +3,7 @@
 #include "server/recovery/recoverer.h"
 
 #include "model/analysis/facts.h"
+#include "model/membership/currentmaster.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/channels.h"
 #include "model/planning/failover/logservers.h"
@@ -265,20 +266,10 @@ Recoverer::Forecast Recoverer::forecast(const Planner &planner, const Finding &f
     return {planner, policy, hooksFor(order), std::move(everybody), std::move(tree), std::move(terms), std::move(plan)};
 }
 
-Result<Plan> Recoverer::preview(const Finding &finding, const ClusterPtr &judged, const RecoveryOrder &order) const
-{
-    const Planner *planner = recoveryPlanner(finding.code);
-    if (!planner)
-        return Error{ErrorCode::Conflict, QStringLiteral("Baton does not recover from %1").arg(toString(finding.code)),
-                     0};
-    const ServerPtr failed = judged->find(finding.key());
-    return forecast(*planner, finding, failed ? askedSince(*failed, judged) : judged, settings()->policy, order).plan;
-}
-
-/// A master can fail before the leader has stored the record of its cluster.
+/// A master can fail before the leader has stored the record of its cluster, or before the fleet shows its promotion there.
 static ClusterPtr withRecord(const ClusterPtr &tree, const InstanceKey &failed, const RecoveryParts &parts)
 {
-    if (tree->record)
+    if (tree->record && currentMaster(*tree).isSettled())
         return tree;
     parts.recordClusters();
     const ClusterPtr now = parts.watch.fleet()->clusterOf(failed);
@@ -289,6 +280,17 @@ static ClusterPtr withRecord(const ClusterPtr &tree, const InstanceKey &failed, 
     recorded.relatives = now->relatives;
     recorded.otherMasters = now->otherMasters;
     return std::make_shared<const Cluster>(std::move(recorded));
+}
+
+Result<Plan> Recoverer::preview(const Finding &finding, const ClusterPtr &tree, const RecoveryOrder &order) const
+{
+    const Planner *planner = recoveryPlanner(finding.code);
+    if (!planner)
+        return Error{ErrorCode::Conflict, QStringLiteral("Baton does not recover from %1").arg(toString(finding.code)),
+                     0};
+    const ClusterPtr judged = withRecord(tree, finding.key(), m_parts);
+    const ServerPtr failed = judged->find(finding.key());
+    return forecast(*planner, finding, failed ? askedSince(*failed, judged) : judged, settings()->policy, order).plan;
 }
 
 RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &tree, Mono admitted,

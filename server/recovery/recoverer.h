@@ -36,7 +36,7 @@ struct RecoveryParts {
     QString nodeToken;
     ServerJobs::Connect connect = ServerJobs::connectLink;      ///< to the servers
     std::function<void(const InstanceKey &)> awaitWithdrawal{}; ///< see Failover
-    std::function<void()> recordClusters = [] {}; ///< returns when the fleet has the records of new clusters
+    std::function<void()> recordClusters = [] {}; ///< returns when the records in the fleet are up to date
 };
 
 /// The kind of plan that restarts one receiver to test the master, as it is stored.
@@ -69,11 +69,11 @@ public:
     /// Recovers from findings for which recoveryPlanner() has a planner. `admitted`: when the gate was found open; if evidence
     /// is voided after that, the recovery stops before its point of no return. `demoted` is called with the failed server when
     /// that point is passed, and again with `false` if it was not passed after all. `order`: set when a person asked for it.
-    RecoveryEnd recover(const FindingView &view, const ClusterPtr &judged, Mono admitted,
+    RecoveryEnd recover(const FindingView &view, const ClusterPtr &tree, Mono admitted,
                         const std::function<void(const InstanceKey &, bool)> &demoted,
                         const std::optional<RecoveryOrder> &order = std::nullopt);
     /// The plan of the recovery that `order` asks for. Nothing is changed or recorded.
-    Result<Plan> preview(const Finding &finding, const ClusterPtr &judged, const RecoveryOrder &order) const;
+    Result<Plan> preview(const Finding &finding, const ClusterPtr &tree, const RecoveryOrder &order) const;
     /// Whether an earlier recovery holds up one for this finding, and why; open when none does,
     /// or the backend does not tell. Asking also renews the record that this one is held up.
     GateVerdict blocked(const Finding &finding) const;

@@ -126,7 +126,11 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , recoverer({clock, watch, serverWork, settings.of(recoverer, operationLink, tlsRequirements),
                  settings.of(recoverer, &Settings::policy), hooks, plans, planClaims, recoveries, audit, decisionLog,
                  events, self.host, self.token, environment.connect,
-                 [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); }, [this] { keepClusters(); }})
+                 [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); },
+                 [this] {
+                     (void)backendSync.catchUp({});
+                     keepClusters();
+                 }})
     , demotedMasters(clock, recoverer)
     , brake({clock, database, decisionLog, events, self.host, [this] { return watch.fleet(); }},
             settings.of(brake, &Settings::policy))
