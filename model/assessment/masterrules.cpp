@@ -18,6 +18,7 @@ static Wording reasonFor(const CurrentMaster &current)
     case MasterDoubt::MasterMayWrite: return {u"master-may-write", names};
     case MasterDoubt::ReplicaRemains: return {u"replica-remains", {names.last(), current.master.toString()}};
     case MasterDoubt::LacksTransactions: return {u"promoted-lacks", names};
+    case MasterDoubt::Unfinished: return {u"promotion-in-part", names.first(1)};
     case MasterDoubt::Stranger:
     case MasterDoubt::None: break;
     }
@@ -47,8 +48,19 @@ std::optional<ClusterProblem> masterInDoubt(const Cluster &cluster)
         problem.action = {u"start-or-forget", {shellLine({u"forget"_s, promoted})}};
         return problem;
     }
-    problem.action = {u"name-master", {name, shellLine({u"set-read-only"_s, promoted})}};
-    problem.commands = {{u"set-writeable"_s, promoted}};
+    const QList<ServerPtr> servers = cluster.servers + cluster.relatives;
+    const auto found = std::ranges::find(servers, promoted, &Server::key);
+    const bool isReadOnly = found != servers.cend() && (*found)->instance.readOnly;
+    problem.action = isReadOnly ? Wording{u"confirm-master", {name, master}}
+                                : Wording{u"name-master", {name, shellLine({u"set-read-only"_s, promoted})}};
+    if (found != servers.cend() && (*found)->instance.replication.master.isValid())
+        problem.commands << AdvisedCommand{u"reset-replica"_s, promoted};
+    if (current.doubt != MasterDoubt::LacksTransactions) {
+        problem.commands << AdvisedCommand{u"set-writeable"_s, promoted};
+        return problem;
+    }
+    problem.riskyCommand = std::exchange(problem.commands, {}).value(0, {u"set-writeable"_s, promoted});
+    problem.price = {u"gives-up-transactions", {current.cause.toString()}};
     return problem;
 }
 

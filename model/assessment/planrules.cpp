@@ -3,6 +3,7 @@
 #include "model/assessment/preview.h"
 #include "model/assessment/problemrules.h"
 #include "model/gtid/divergence.h"
+#include "model/membership/memberidentity.h"
 #include "model/planning/changes/rebuilding.h"
 #include <algorithm>
 

@@ -34,8 +34,6 @@ void addPlan(const Explanation &told, const PlanInProgress &running, Assessment 
 
 /// For a replica outside its tree: it was detached or reset, and not by a failover.
 bool isDetachedByHand(const Server &server);
-/// A MariaDB server that is known only from the backend, whose rows lack its GTID state.
-bool hasUnknownGtids(const Server &server);
 /// The alias, or else the name.
 QString titleOf(const Cluster &cluster);
 Wording startAction(const Server &server);

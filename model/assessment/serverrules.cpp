@@ -323,9 +323,4 @@ std::optional<ClusterProblem> loneServerProblem(const Explanation &told)
     return problem;
 }
 
-bool hasUnknownGtids(const Server &server)
-{
-    return server.instance.version.isMariaDb() && server.instance.startedAt == 0;
-}
-
 } // namespace baton::rules

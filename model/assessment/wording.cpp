@@ -31,6 +31,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"master-may-write", u"%2 was still writable after the promotion of %1."},
     {u"replica-remains", u"%1 still replicates from %2."},
     {u"promoted-lacks", u"%1 lacks transactions of %2."},
+    {u"promotion-in-part", u"%1 still has a source, or is read-only."},
     {u"stranger", u"%1 has other data than the cluster, so Baton leaves it alone."},
     {u"fenced", u"%1"},
     {u"master-read-only", u"%1 is read-only."},
@@ -161,6 +162,8 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"choose-master", u"Keep the master that the applications write to, which is usually the one with the replicas (%1 has %2). "
         "Make the other one read-only, with `%3` or `%4`. If they are separate on purpose, give each cluster its own alias."},
     {u"name-master", u"If the applications must not use %1, run `%2`. Otherwise confirm that it is the master."},
+    {u"confirm-master", u"Confirm that %1 is the master. If you make %2 writable instead, it lacks what %1 has written."},
+    {u"gives-up-transactions", u"It gives up those transactions of %1, which may have been acknowledged."},
     {u"stop-stranger", u"Stop %1, so that Baton replaces it."},
     {u"forget-if-reused", u"If it has another job now, run `%1`."},
     {u"accepts-other-data", u"Its data then counts as the cluster's, and the replicas need a rebuild."},

@@ -355,7 +355,7 @@ private:
         // Waiting commits can keep MariaDB from sending its binary log to a replica that has reconnected.
         if (isStrict() && mayRelease && m_master.version.isMariaDb() && any(isAcknowledging))
             return {Action::ReleaseCommits};
-        if (isStrict())
+        if (isStrict() || m_view.hasSecondMaster)
             return {any(isAcknowledging) ? Action::Look : Action::None};
         if (hasTimeLeft && m_view.lastHelp > m_view.master.observation.unacknowledgedSince + limit)
             return {Action::Look};

@@ -35,7 +35,8 @@ struct DurabilityView {
     Mono lastTransfer = kNever;       ///< when a replica was last seen to receive a part of a large event
     bool mayBegin = true;             ///< every node obeys the record
     bool mayEnd = true;               ///< every node has the same value of Durability
-    bool isForgotten = false;         ///< an operator forgets the cluster, which ends its policy
+    bool hasSecondMaster = false;   ///< somebody has promoted a member, so only semi-sync keeps the two from diverging
+    bool isForgotten = false;       ///< an operator forgets the cluster, which ends its policy
     bool isBeforePromotion = false; ///< a plan is about to replace the master, so only waiting commits are attended to
 };
 

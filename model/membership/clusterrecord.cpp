@@ -174,6 +174,11 @@ const ClusterMember *memberOf(const Cluster &tree, const InstanceKey &server)
     return member == tree.record->members.cend() ? nullptr : &*member;
 }
 
+bool hasRecordedMaster(const Cluster &tree)
+{
+    return !tree.record || tree.find(tree.record->master);
+}
+
 bool isFormerMaster(const ClusterRecord &record, const InstanceKey &server)
 {
     return server != record.master && record.members.value(server).wasMaster;

@@ -16,7 +16,7 @@ enum class MemberStanding {
     OldMaster, ///< it was replaced, and has not replicated in the cluster since
 };
 
-/// A server of a cluster, as it was when the master last took writes. Of the master's own entry, only the ids count.
+/// A server of a cluster, as it was when the master last took writes. Of the master's own entry, only the ids and the source count.
 struct ClusterMember {
     MemberStanding standing = MemberStanding::Replica;
     quint32 serverId = 0;
@@ -76,6 +76,9 @@ std::optional<ClusterRecord> withoutMembers(ClusterRecord record, const QList<In
 
 /// The entry of a server in the record of its tree; null if it has none. It lives as long as `tree`.
 const ClusterMember *memberOf(const Cluster &tree, const InstanceKey &server);
+
+/// Whether the master of its record is in this tree. True without a record.
+bool hasRecordedMaster(const Cluster &tree);
 
 /// Whether the record says that it was the master once, and is not now.
 bool isFormerMaster(const ClusterRecord &record, const InstanceKey &server);

@@ -114,11 +114,22 @@ private:
         return server.key() == m_record.master && repair && repair->source == InstanceKey();
     }
 
+    /// Somebody has made the master a replica of a server that has not responded since. That one's last response makes them look like
+    /// co-masters.
+    bool isInUnprovenRing() const
+    {
+        const InstanceKey &key = m_master->instance.replication.master;
+        const ServerPtr source = m_byKey.value(key);
+        return m_master->isCoMaster && m_master->instance.readOnly && m_record.hasTakenWrites && source
+            && (!source->observation.valid() || source->observation.lastComplete < m_master->observation.roleSince)
+            && source->instance.readOnly && key != m_record.members.value(m_record.master).source;
+    }
+
     /// Co-masters and groups choose their writer themselves. And the source of a master that goes on writing only feeds it.
     ServerPtr presentMaster() const
     {
         const QList<ServerPtr> sources = above(*m_master);
-        if (m_master->isCoMaster || m_master->instance.belongsToGroup()) {
+        if ((m_master->isCoMaster && !isInUnprovenRing()) || m_master->instance.belongsToGroup()) {
             Cluster tree;
             std::ranges::copy_if(m_servers, std::back_inserter(tree.servers),
                                  [this](const ServerPtr &one) { return one->clusterName == m_master->clusterName; });
@@ -149,15 +160,31 @@ private:
             && hasOwnWrites(instance, divergenceFrom({master}, instance).value_or(Divergence()).gtids);
     }
 
+    /// For a member that has a source or is read-only. Its source was not reset, or it has restarted since it was the master.
+    bool wasPromotedInPart(const Server &server, const ClusterMember &member) const
+    {
+        const Instance &instance = server.instance;
+        if (member.standing != MemberStanding::Replica || member.wasWritable || server.isCoMaster)
+            return false;
+        if (!instance.readOnly && instance.replication.ioThread == ThreadState::Stopped)
+            return hasGainedReplicas(server);
+        const bool isMasterClosed = m_master->observation.valid() && m_master->instance.readOnly;
+        return isMasterClosed && (instance.replication.master.host.isEmpty() || hasGainedReplicas(server))
+            && hasOwnWrites(instance, divergenceFrom({m_master}, instance).value_or(Divergence()).gtids)
+            && identify(m_record, server) == Identity::Member;
+    }
+
     /// A server also becomes writable by a restart, and Baton detaches a candidate that may have been writable all along.
     bool hasBecomeMaster(const Server &server, const ClusterMember &member) const
     {
         const Instance &instance = server.instance;
         if (!server.observation.valid() && member.isPromoted)
             return true;
-        if (instance.readOnly || instance.replication.master.isValid() || instance.belongsToGroup()
-            || instance.isBinlogServer() || !isNewerThanRecord(server)
-            || identify(m_record, server) != Identity::Member)
+        if (instance.belongsToGroup() || instance.isBinlogServer() || !isNewerThanRecord(server))
+            return false;
+        if (instance.readOnly || instance.replication.master.isValid())
+            return wasPromotedInPart(server, member);
+        if (identify(m_record, server) != Identity::Member)
             return false;
         if (hasGainedReplicas(server))
             return true;
@@ -172,6 +199,8 @@ private:
     /// The server at the top, if somebody has made the master a replica.
     ServerPtr followedBy(const Server &master) const
     {
+        if (isInUnprovenRing() && isNewerThanRecord(master))
+            return m_byKey.value(master.instance.replication.master);
         const QList<ServerPtr> sources = above(master);
         const bool follows = master.instance.readOnly && isConnectedOrTrying(master) && isNewerThanRecord(master)
             && !awaitsReset(master) && !master.isCoMaster && !sources.isEmpty() && !sources.contains(m_master);
@@ -204,28 +233,44 @@ private:
             || master.observation.lastComplete > promoted.observation.roleSince;
     }
 
-    std::pair<MasterDoubt, InstanceKey> doubtAbout(const ServerPtr &promoted, const ServerPtr &master) const
+    /// A member that has transactions which `promoted` lacks, or the master if its record requires such; otherwise invalid.
+    InstanceKey holderOfMore(const ServerPtr &promoted, const ServerPtr &master) const
     {
-        if (!promoted || (!promoted->observation.valid() && !hasGainedReplicas(*promoted)))
-            return {MasterDoubt::Unreachable, {}};
-        const bool isFollowed = replicatesFrom(*master, promoted);
-        if (!isFollowed && mayStillWrite(*master, *promoted))
-            return {MasterDoubt::MasterMayWrite, master->key()};
         for (const ServerPtr &server : m_servers) {
-            if (!server->observation.valid() || server == promoted || identify(m_record, *server) != Identity::Member)
-                continue;
-            if (server->instance.replication.master == master->key() && !isFollowed)
-                return {MasterDoubt::ReplicaRemains, server->key()};
             // What an earlier old master has of its own was lost in its failover.
             const bool isOld = m_record.members.value(server->key()).standing == MemberStanding::OldMaster;
-            if ((server == master || !isOld) && hasMoreOfHistory(*server, promoted, server == master))
-                return {MasterDoubt::LacksTransactions, server->key()};
+            if (server->observation.valid() && server != promoted && (server == master || !isOld)
+                && identify(m_record, *server) == Identity::Member
+                && hasMoreOfHistory(*server, promoted, server == master))
+                return server->key();
         }
         const DurabilityRecord *durability = durabilityOf(*master);
         const Received has = committedOn(promoted->instance);
-        if (durability && countMissing(has, receivedFromText(durability->required, has.counting)) > 0)
-            return {MasterDoubt::LacksTransactions, master->key()};
-        return {MasterDoubt::None, {}};
+        return durability && countMissing(has, receivedFromText(durability->required, has.counting)) > 0
+            ? master->key()
+            : InstanceKey();
+    }
+
+    std::pair<MasterDoubt, InstanceKey> doubtAbout(const ServerPtr &promoted, const ServerPtr &master) const
+    {
+        const bool isUnfinished =
+            promoted && (promoted->instance.readOnly || promoted->instance.replication.master.isValid());
+        if (!promoted || isInUnprovenRing()
+            || (!promoted->observation.valid() && (isUnfinished || !hasGainedReplicas(*promoted))))
+            return {MasterDoubt::Unreachable, {}};
+        if (const InstanceKey holder = holderOfMore(promoted, master); holder.isValid())
+            return {MasterDoubt::LacksTransactions, holder};
+        if (replicatesFrom(*master, promoted))
+            return {MasterDoubt::None, {}};
+        if (mayStillWrite(*master, *promoted))
+            return {MasterDoubt::MasterMayWrite, master->key()};
+        for (const ServerPtr &server : m_servers) {
+            if (server->observation.valid() && server != promoted
+                && server->instance.replication.master == master->key()
+                && identify(m_record, *server) == Identity::Member)
+                return {MasterDoubt::ReplicaRemains, server->key()};
+        }
+        return {isUnfinished ? MasterDoubt::Unfinished : MasterDoubt::None, {}};
     }
 
     bool confirmsMaster(const ServerPtr &server) const

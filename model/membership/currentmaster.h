@@ -24,13 +24,14 @@ enum class MasterDoubt {
     MasterMayWrite,    ///< the recorded master was writable after that, and is not known to be read-only
     ReplicaRemains,    ///< `cause` still replicates from the recorded master
     LacksTransactions, ///< that `cause` has, or has acknowledged
+    Unfinished,        ///< it still has a source, or is read-only since a restart
 };
 
 struct CurrentMaster {
     MasterState state = MasterState::Recorded;
     /// The recorded master; or the server that co-masters, a group or a newly found source have put in its place.
     InstanceKey master{};
-    QList<InstanceKey> promoted{}; ///< the other members that have become writable masters, ordered by key
+    QList<InstanceKey> promoted{}; ///< the other members that have become masters, ordered by key
     MasterDoubt doubt = MasterDoubt::None;
     InstanceKey cause{};
 

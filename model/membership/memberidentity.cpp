@@ -46,10 +46,16 @@ QStringList gtidSourcesOf(const Instance &instance)
     return sources;
 }
 
+bool hasUnknownGtids(const Server &server)
+{
+    return server.instance.version.isMariaDb() && server.instance.startedAt == 0;
+}
+
 Identity identify(const ClusterRecord &record, const Server &server)
 {
     const auto member = record.members.constFind(server.key());
-    return member == record.members.cend() || !server.everSeen || server.instance.isBinlogServer()
+    return member == record.members.cend() || !server.everSeen || hasUnknownGtids(server)
+            || server.instance.isBinlogServer()
         ? Identity::Member
         : identify(record.gtidSources, *member, server.instance);
 }

@@ -16,7 +16,10 @@ enum class Identity {
 /// The servers that have written its transactions: MySQL's UUIDs, or MariaDB's `domain-server_id`. Sorted.
 QStringList gtidSourcesOf(const Instance &instance);
 
-/// By the last response of `server`. One that has never responded, or that the record lacks, counts as a member.
+/// A MariaDB server that is known only from the backend, whose rows lack its GTID state.
+bool hasUnknownGtids(const Server &server);
+
+/// By the last response of `server`. One that the record lacks, or whose GTIDs this node has not seen, counts as a member.
 Identity identify(const ClusterRecord &record, const Server &server);
 Identity identify(const Cluster &tree, const Server &server);
 bool isStranger(const Cluster &tree, const Server &server);

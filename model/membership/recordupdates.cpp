@@ -34,7 +34,9 @@ void takeHistory(ClusterRecord &record, const Server &master)
     record.gtidSources << gtidSourcesOf(master.instance);
     record.gtidSources.sort();
     record.gtidSources.removeDuplicates();
-    takeIds(record.members[master.key()], master.instance);
+    ClusterMember &member = record.members[master.key()];
+    takeIds(member, master.instance);
+    member.source = master.instance.replication.master.isValid() ? master.instance.replication.master : InstanceKey();
 }
 
 bool isReplicatingMember(const Server &server)
@@ -405,7 +407,8 @@ ClusterRecords updatedRecords(const FleetSnapshot &fleet, Wall now)
 std::optional<RecordUpdate> updateAfterNaming(const Cluster &tree, const Server &server, Wall now)
 {
     const CurrentMaster current = currentMaster(tree);
-    if (!tree.record || current.isSettled() || server.instance.readOnly)
+    if (!tree.record || current.isSettled() || server.instance.readOnly
+        || (current.doubt != MasterDoubt::Stranger && server.instance.replication.master.isValid()))
         return std::nullopt;
     if (current.promoted.contains(server.key()))
         return RecordUpdate{tree.record, withMaster(*tree.record, server.key(), now), RecordUpdate::Kind::Adoption};

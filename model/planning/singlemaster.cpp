@@ -91,8 +91,16 @@ Status checkNotAnotherMaster(const InstanceKey &target, const Peer &peer, const 
 Status checkMayActOn(const Cluster &cluster, const Server &server)
 {
     const CurrentMaster current = currentMaster(cluster);
-    if (!current.isSettled() && !current.promoted.isEmpty())
-        return secondMaster(current.promoted.first());
+    if (!current.isSettled() && !current.promoted.isEmpty()) {
+        const InstanceKey &key = current.promoted.first();
+        const auto isReadOnly = [&key](const ServerPtr &one) { return one->key() == key && one->instance.readOnly; };
+        if (std::ranges::none_of(cluster.servers + cluster.relatives, isReadOnly))
+            return secondMaster(key);
+        return cannotPlan(
+            u"may-be-promoted",
+            QStringLiteral("somebody may have promoted %1 in place of %2. To make it the master: set-writeable -i %1"),
+            {key.toString(), current.master.toString()});
+    }
     const InstanceKey stranger = current.isSettled() ? server.key() : current.master;
     if (current.isSettled() && !(server.observation.valid() && isStranger(cluster, server)))
         return Done{};

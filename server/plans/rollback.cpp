@@ -86,15 +86,20 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
         complete = false;
         return;
     }
+    complete = undoOnServer(record, was) && complete;
+}
+
+/// Returns whether the server has accepted the undo. `was`: the state in which the step was found.
+bool PlanRunner::undoOnServer(StepRecord &record, StepState was)
+{
     // Somebody may finish the promotion while a replica of the candidate takes its time to stop.
     const bool leavesCandidate = record.step.kind == StepKind::PointTo && replacesMaster(m_result.plan)
         && record.step.other == m_result.plan.successor;
     StepOutcome outcome =
         leavesCandidate && isMasterAsPlanned() ? stopBeforeUndo(m_jobs, record.step) : StepOutcome{Done{}, {}};
     if (!isMasterAsPlanned()) {
-        complete = false;
         m_unrestored.prepend(record);
-        return;
+        return false;
     }
     if (outcome.status.ok())
         outcome = undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan), guardOfUndo(record.step));
@@ -104,17 +109,17 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
     if (!outcome.status.ok() || outcome.isIncomplete)
         m_unrestored.prepend(record);
     if (!outcome.status.ok()) {
-        complete = false;
         m_result.errors.append(describeFailedUndo(m_result.plan, record.step, outcome));
-        return;
+        return false;
     }
     if (didForGood(record))
-        return;
+        return true;
     record.state = StepState::Undone;
     record.outcome = outcome.text;
     if (const Status recorded = m_records.plans.endStep(record); !recorded.ok() && !isTakenOver(recorded))
         logError(QStringLiteral("Cannot record an undo: %1").arg(recorded.error().message));
     m_records.events.publish(event::RecoveryStep{record});
+    return true;
 }
 
 /// The plan stays open if that cannot be stored. The leader then tries its steps again, and comes here again.

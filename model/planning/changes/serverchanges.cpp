@@ -435,6 +435,7 @@ Status makeWriteable(const Change &change)
     const Cluster cluster = clusterAround(change.fleet, change.server->key());
     const CurrentMaster current = currentMaster(cluster);
     const bool endsDoubt = change.order.orderer == Orderer::Person && !current.isSettled()
+        && (current.promoted.isEmpty() || !change.server->instance.replication.master.isValid())
         && (current.promoted.isEmpty() ? QList{current.master} : current.promoted).contains(change.server->key());
     BATON_CHECK(endsDoubt ? notFenced(*change.server) : checkMayBeWritable(change));
     if (change.fleet.replicasOf(change.server->key()).isEmpty()) // otherwise somebody has made it a master
@@ -458,6 +459,10 @@ Status makeWriteable(const Change &change)
         change.writer.plan().warn(complete.error());
     }
     warnOfMissingTransactions(change, cluster);
+    if (endsDoubt && current.doubt == MasterDoubt::LacksTransactions)
+        change.writer.plan().warn(u"lacks-transactions",
+                                  QStringLiteral("%1 lacks transactions that %2 has, or has had"),
+                                  {change.name(), current.cause.toString()});
     if (const QString why = whyLossIsHidden(cluster, *change.server); !why.isEmpty())
         change.writer.plan().unknownLoss = why;
     if (const Status outside = checkOutsideGroup(change.server->instance); !outside.ok())

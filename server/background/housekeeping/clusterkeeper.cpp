@@ -8,7 +8,7 @@
 #include "server/store/tables/clusterrecordtable.h"
 #include "server/store/tables/instancetable.h"
 
-#include <ranges>
+#include <algorithm>
 
 namespace baton {
 
@@ -124,11 +124,12 @@ Result<bool> importPromotions(Database &database, const ClusterRecordWriter &wri
 {
     constexpr Duration kRounding = 2s; // recoveries have whole seconds
     BATON_TRY(records, ClusterRecordTable(database).readAll());
-    BATON_TRY(latestFirst, RecoveryQuestions(database).ofMastersSince({}));
+    BATON_TRY(recoveries, RecoveryQuestions(database).ofMastersSince({}));
+    std::reverse(recoveries.begin(), recoveries.end()); // the oldest first
     RecordUpdates updates;
     for (const ClusterRecordPtr &before : std::as_const(records)) {
         ClusterRecord record = *before;
-        for (const Recovery &one : latestFirst | std::views::reverse) {
+        for (const Recovery &one : std::as_const(recoveries)) {
             if (one.uid == record.plan && !one.successful && one.end != Wall{})
                 record = withoutPromotion(record, one.oldMaster);
             else if (one.successful && one.oldMaster == record.master && one.successor.isValid()

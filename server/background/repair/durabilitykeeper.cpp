@@ -135,8 +135,8 @@ DurabilityView DurabilityKeeper::viewOf(const Cluster &cluster, const Server &ma
                         .lastTransfer = history.lastTransfer};
     view.isForgotten = view.now < history.forgottenUntil;
     view.mayEnd = master.marks.record->durability && m_parts.mayEnd();
-    view.mayBegin = !master.marks.record->durability && (!cluster.record || cluster.find(cluster.record->master))
-        && m_parts.mayBegin();
+    view.mayBegin = !master.marks.record->durability && hasRecordedMaster(cluster) && m_parts.mayBegin();
+    view.hasSecondMaster = unacknowledgedFor(master) > 0s && !currentMaster(cluster).promoted.isEmpty();
     for (const auto &[key, at] : history.tried.asKeyValueRange()) {
         // A forgotten replica that is still listed after that is alive, and would only reconnect again and again.
         if (view.now - at < kRetryReplicaAfter || !cluster.find(key))

@@ -82,19 +82,24 @@ QString DoctorRecords::familyIn(const Server &server) const
     return tree && tree->record && !isStranger(*tree, *stored) ? familyOf(*tree->record) : QString();
 }
 
+Cluster DoctorRecords::withMarksOfUnreachable(Cluster tree) const
+{
+    for (ServerPtr &server : tree.servers) {
+        if (const ServerPtr stored = server->observation.valid() ? nullptr : storedAs(*server)) {
+            Server marked = *server;
+            marked.marks = stored->marks;
+            server = std::make_shared<const Server>(std::move(marked));
+        }
+    }
+    return tree;
+}
+
 QList<ClusterPtr> DoctorRecords::asRecorded(const QList<ClusterPtr> &surveyed) const
 {
     QList<Cluster> trees;
     QMultiHash<QString, ServerPtr> absent, writers; // by family
     for (const ClusterPtr &found : surveyed) {
-        Cluster tree = *found;
-        for (ServerPtr &server : tree.servers) {
-            if (const ServerPtr stored = server->observation.valid() ? nullptr : storedAs(*server)) {
-                Server marked = *server;
-                marked.marks = stored->marks;
-                server = std::make_shared<const Server>(std::move(marked));
-            }
-        }
+        const Cluster tree = withMarksOfUnreachable(*found);
         const ServerPtr root = tree.master();
         if (tree.servers.size() == 1 && !root->observation.valid())
             absent.insert(familyIn(*root), root);

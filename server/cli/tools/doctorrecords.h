@@ -37,6 +37,7 @@ public:
 private:
     Status load(Wall now);
     ServerPtr storedAs(const Server &server) const;
+    Cluster withMarksOfUnreachable(Cluster tree) const;
     QString familyIn(const Server &server) const;
     QString dataCenterByName(const QString &host) const;
 

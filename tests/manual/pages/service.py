@@ -94,6 +94,7 @@ class BackupPage(ServicePage):
         self.set_rule("n2", "prefer")
         self.wait(lambda: self.store("SELECT 1 FROM kv_store WHERE store_key LIKE 'baton/records/%'"), 30,
                   "Baton records that the master starts writable")
+        self.wait(lambda: self.store("SELECT 1 FROM kv_store WHERE store_key LIKE 'baton/clusters/%'"), 30, "Baton records the cluster")
         self.show("baton backup", has="3 servers")
         self.baton.stop()
         self.sb.fault("n1", "kill9")

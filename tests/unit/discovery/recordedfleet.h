@@ -126,6 +126,7 @@ private:
         seen.lastSent = seen.lastAnswered = seen.lastComplete = at(m_now);
         seen.lastSeenWall = wall();
         server.instance.uptimeSeconds = (wall() - m_started.value(server.key())) / 1s;
+        server.instance.startedAt = m_started.value(server.key()).time_since_epoch() / 1s;
         state.put(std::move(server));
     }
 

@@ -5,8 +5,10 @@
 #include "server/core/log.h"
 #include "server/store/tables/serverrecordtable.h"
 #include "server/usecases/explain/analysing.h"
+#include "tests/support/memoryclient.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/policysite.h"
+#include "tests/unit/service/printedadvice.h"
 
 #include <future>
 
@@ -37,6 +39,32 @@ class TstMembers : public QObject
         Status store(const StoredCluster &before, const std::optional<ClusterRecord> &after) const
         {
             return changeRecords(service->real.decisionLog, u"test"_s, world.clock.wall(), {}, {{before, after}});
+        }
+
+        void sql(const QString &host, const QString &statements)
+        {
+            for (const QString &one : statements.split(u"; "_s)) {
+                const QString word = flavorOfRun() == Flavor::MariaDB ? u"SLAVE"_s : u"REPLICA"_s;
+                VERIFY_OK(
+                    MemoryClient(servers, {host, 3306}, {u"dba"_s}).execute(QString(one).replace(u"REPLICA"_s, word)));
+            }
+        }
+        void repoint(const QString &replica, const char *source)
+        {
+            servers.with(replica, [source](MemoryServer &one) {
+                one.stopReplication(true, true);
+                one.link = {};
+                one.link.source = key(source);
+                one.startReplication(true, true);
+            });
+        }
+        ClusterProblem mainProblem() const
+        {
+            const Services &real = service->real;
+            const NodeFacts node = real.backendSync.node();
+            const FleetFacts all = fleetFactsOf(real.watched, node, policy);
+            const Assessment one = assess(explainCluster(all.fleet->findCluster(u"shop"_s), all), OpenItems());
+            return one.problems.value(0, {ClusterState::Ok, {}});
         }
 
         /// The alias, the number of servers and the state of each cluster that is listed.
@@ -78,6 +106,87 @@ private Q_SLOTS:
             seen -= {u"shop 3 ok"_s, u"shop 3 warning"_s, u"shop 3 not-ready"_s};
             QCOMPARE(seen.values().join(u"; "), u"");
         }
+    }
+
+    void aMasterThatDiesUnseenAfterASwitchoverBySqlIsNoCoMaster()
+    {
+        Site site;
+        site.service->kill();
+        site.sql(u"a"_s, u"SET GLOBAL read_only = ON"_s);
+        site.sql(u"b"_s, u"STOP REPLICA; RESET REPLICA ALL; SET GLOBAL read_only = OFF"_s);
+        site.servers.write(u"b"_s);
+        site.servers.kill(u"b"_s);
+        site.repoint(u"a"_s, "b");
+        site.repoint(u"c"_s, "b");
+        site.start(DurabilityPolicy::Lossless);
+        VirtualTime::pass(1min);
+        QVERIFY2(!site.servers.picture().contains(u'*'), qPrintable(site.service->described()));
+        site.servers.start(u"b"_s);
+        VirtualTime::pass(20s);
+        QCOMPARE(site.service->make(u"set-writeable"_s, u"b"_s), u"");
+        QCOMPARE(site.service->becomes(u"a<b b* c<b"_s), u"a<b b* c<b");
+        QCOMPARE(site.stored("a").record.value_or(ClusterRecord()).master, key("b"));
+    }
+
+    void aMasterDoesNotCommitAloneBesideAPromotedMember()
+    {
+        Site site;
+        site.sql(u"b"_s, u"STOP REPLICA; RESET REPLICA ALL; SET GLOBAL read_only = OFF"_s);
+        site.repoint(u"c"_s, "b");
+        site.servers.write(u"b"_s);
+        site.servers.write(u"a"_s);
+        VirtualTime::pass(1min);
+        QCOMPARE(site.servers.state(u"a"_s).waiting.size(), 1);
+    }
+
+    void confirmingAMasterThatLacksTransactionsIsRisky()
+    {
+        Site site;
+        site.sql(u"b"_s, u"STOP REPLICA"_s);
+        site.servers.write(u"a"_s);
+        VirtualTime::pass(1s);
+        site.service->kill();
+        site.servers.kill(u"a"_s);
+        site.sql(u"b"_s, u"RESET REPLICA ALL; SET GLOBAL read_only = OFF"_s);
+        site.start(DurabilityPolicy::Lossless);
+        VirtualTime::pass(20s);
+        const ClusterProblem problem = site.mainProblem();
+        QCOMPARE(problem.price.code, u"gives-up-transactions");
+        QVERIFY(problem.commands.isEmpty());
+    }
+
+    void aPromotionThatIsUnfinishedKeepsTheOldMasterReadOnly_data()
+    {
+        QTest::addColumn<bool>("isReset");
+        QTest::addColumn<bool>("restarts");
+        QTest::newRow("it keeps its source") << false << false;
+        QTest::newRow("and restarts") << false << true;
+        QTest::newRow("it is reset, and restarts") << true << true;
+    }
+    void aPromotionThatIsUnfinishedKeepsTheOldMasterReadOnly()
+    {
+        QFETCH(const bool, isReset);
+        QFETCH(const bool, restarts);
+        Site site;
+        site.service->kill();
+        site.servers.kill(u"a"_s);
+        site.sql(u"b"_s, u"STOP REPLICA; %1SET GLOBAL read_only = OFF"_s.arg(isReset ? u"RESET REPLICA ALL; " : u""));
+        site.repoint(u"c"_s, "b");
+        site.servers.write(u"b"_s);
+        VirtualTime::pass(5s);
+        if (restarts) {
+            site.servers.kill(u"b"_s);
+            site.servers.start(u"b"_s);
+        }
+        site.servers.start(u"a"_s);
+        site.start(DurabilityPolicy::Lossless);
+        VirtualTime::pass(1min);
+        QVERIFY(site.servers.state(u"a"_s).isOn(u"read_only"_s));
+        const ClusterProblem problem = site.mainProblem();
+        QCOMPARE(problem.what.code, u"replaced-by-hand");
+        for (const AdvisedCommand &command : problem.commands)
+            QCOMPARE(runPrinted(*site.service, command), u"");
+        QCOMPARE(site.service->becomes(u"a<b b* c<b"_s), u"a<b b* c<b");
     }
 
     void aReplicaThatWasRestoredWithoutItsRelayLogStaysStopped()

@@ -40,33 +40,35 @@ void MemoryLife::attachBySql(const QString &host, const QString &source)
                      position, change.arg(source)));
 }
 
-/// Gives up if the candidate lacks something that a reachable server has, or if any server may take writes.
-void MemoryLife::promoteBySql(const QString &candidate)
+bool MemoryLife::isSafeToPromote(const QString &candidate)
 {
     const auto isReached = [&](const MemoryServer &server) {
         return server.isFar == m_world.servers.state(candidate).isFar;
     };
-    const auto isSafe = [&] {
-        const Seen seen = look();
-        const auto hasMore = [&](const auto &one) {
-            return isReached(one.second) && !seen.servers.at(candidate).executed.contains(receivedBy(one.second));
-        };
-        const auto mayWrite = [this](const QString &host) {
-            const MemoryServer server = m_world.servers.state(host);
-            return server.hasPower && !server.isOn(u"read_only"_s);
-        };
-        // The guarantee assumes that the servers which the DBA does not reach are no majority.
-        const auto isMissed = [&](const QString &host) {
-            return !seen.servers.contains(host) || !isReached(seen.servers.at(host));
-        };
-        const bool isAllowed = 2 * std::ranges::count_if(m_replicating, isMissed) <= m_replicating.size();
-        return seen.servers.contains(candidate) && seen.writers.isEmpty() && isAllowed
-            && !seen.servers.at(candidate).link.lacksRest && std::ranges::none_of(seen.hanging, mayWrite)
-            && std::ranges::none_of(seen.servers, hasMore);
+    const Seen seen = look();
+    const auto hasMore = [&](const auto &one) {
+        return isReached(one.second) && !seen.servers.at(candidate).executed.contains(receivedBy(one.second));
     };
-    for (int second = 0; second < 5 && !isSafe(); ++second)
+    const auto mayWrite = [this](const QString &host) {
+        const MemoryServer server = m_world.servers.state(host);
+        return server.hasPower && !server.isOn(u"read_only"_s);
+    };
+    // The guarantee assumes that the servers which the DBA does not reach are no majority.
+    const auto isMissed = [&](const QString &host) {
+        return !seen.servers.contains(host) || !isReached(seen.servers.at(host));
+    };
+    const bool isAllowed = 2 * std::ranges::count_if(m_replicating, isMissed) <= m_replicating.size();
+    return seen.servers.contains(candidate) && seen.writers.isEmpty() && isAllowed
+        && !seen.servers.at(candidate).link.lacksRest && std::ranges::none_of(seen.hanging, mayWrite)
+        && std::ranges::none_of(seen.servers, hasMore);
+}
+
+/// Gives up if the candidate lacks something that a reachable server has, or if any server may take writes.
+void MemoryLife::promoteBySql(const QString &candidate)
+{
+    for (int second = 0; second < 5 && !isSafeToPromote(candidate); ++second)
         VirtualTime::pass(1s);
-    if (!isSafe())
+    if (!isSafeToPromote(candidate))
         return;
     // Baton may have been faster meanwhile. The DBA then leaves the candidate as it is.
     const auto isStillSafe = [&](const QString &statement) {
@@ -74,7 +76,7 @@ void MemoryLife::promoteBySql(const QString &candidate)
         VirtualTime::pass(200ms);
         m_stopped << candidate;
         m_outside << candidate;
-        return isDone && isSafe();
+        return isDone && isSafeToPromote(candidate);
     };
     if (!isStillSafe(u"STOP REPLICA"_s) || !isStillSafe(u"RESET REPLICA ALL"_s))
         return;
@@ -91,7 +93,7 @@ void MemoryLife::promoteBySql(const QString &candidate)
              .ok())
         return;
     for (const auto &[host, other] : look().servers) {
-        if (host != candidate && other.link.source.host != candidate && isReached(other))
+        if (host != candidate && other.link.source.host != candidate && other.isFar == server.isFar)
             attachBySql(host, candidate);
     }
 }

@@ -182,6 +182,7 @@ private:
     // The DBA (memorydba.cpp).
     bool runSql(const QString &host, QString statements);
     void attachBySql(const QString &host, const QString &source);
+    bool isSafeToPromote(const QString &candidate);
     void promoteBySql(const QString &candidate);
     QString endOutageBySql(const QString &dba, const QString &seconds);
     QString switchBySql(const QString &server, const QString &other);
