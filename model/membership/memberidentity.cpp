@@ -54,10 +54,11 @@ bool hasUnknownGtids(const Server &server)
 Identity identify(const ClusterRecord &record, const Server &server)
 {
     const auto member = record.members.constFind(server.key());
-    return member == record.members.cend() || !server.everSeen || hasUnknownGtids(server)
-            || server.instance.isBinlogServer()
-        ? Identity::Member
-        : identify(record.gtidSources, *member, server.instance);
+    if (member == record.members.cend() || !server.everSeen || server.instance.isBinlogServer())
+        return Identity::Member;
+    const bool isAsRecorded = !server.observation.past.wasWiped && server.instance.serverId == member->serverId;
+    return hasUnknownGtids(server) && isAsRecorded ? Identity::Member
+                                                   : identify(record.gtidSources, *member, server.instance);
 }
 
 Identity identify(const Cluster &tree, const Server &server)

@@ -107,6 +107,7 @@ class OtherData(WithDba):
         self.reinstall(empty, "--read-only=0")
         self.verb(0, "pause", "shop", "--reason", "restart", "--yes")
         self.wait(lambda: not self.baton.instance("n3")["ReadOnly"], LIMIT, "Baton does not see n3")
+        self.baton.wait_stored()
         self.assertNotIn("TwoWriteableMasters", self.command("replication-analysis"))
         master.fault("stop")
         master.fault("start")
@@ -175,7 +176,7 @@ class Copies(WithDba):
         copy.rename(replica.data)
         replica.argv = [*replica.argv, "--skip-slave-start", "--relay-log-recovery=0"]
         replica.fault("start")
-        self.await_output(f"{replica.address} (does not|is not) replicat", "explain", "shop")
+        self.await_output(f"{replica.address} receives nothing", "explain", "shop")
         self.baton.wait_rounds("jobs", 5)
         self.assertTrue(replica.sql("SHOW TABLES FROM test_baton LIKE 'dropped'"))
         self.verb(0, "rejoin", replica.address, "--yes")
