@@ -5,6 +5,7 @@
 #include "model/gtid/divergence.h"
 #include "model/gtid/gtidset.h"
 #include "model/gtid/transactions.h"
+#include "model/membership/memberidentity.h"
 #include "model/membership/relatives.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
@@ -67,6 +68,20 @@ QString stopMixing(Session &link, const Instance &demoted, const std::optional<D
     const Status stopped = link.execute(wordsFor(demoted).stopReplication());
     return stopped.ok() ? QStringLiteral("; its replication is stopped")
                         : QStringLiteral("; its replication must be stopped: %1").arg(stopped.error().message);
+}
+
+/// If a stranger was the last to respond under that name, the fence is still meant for the server in the record.
+Instance recordedIdentity(const ClusterPtr &cluster, const Server &demoted)
+{
+    Instance meant = demoted.instance;
+    if (!cluster || isFenced(demoted.marks) || !isStranger(*cluster, demoted))
+        return meant;
+    const ClusterMember member = cluster->record->members.value(demoted.key());
+    meant.serverId = member.serverId;
+    meant.serverUuid = member.uuid;
+    meant.gtidExecuted = meant.gtidBinlogState = QString();
+    meant.gtidReplicaPos.reset();
+    return meant;
 }
 
 /// A rebuild restarts the server, which is no return of an old master.
@@ -181,7 +196,8 @@ Result<WritingEnded> Recoverer::close(const Server &demoted, Session &link, cons
     if (!isFenced(demoted.marks) && isMasterAgain(demoted.key()))
         return WritingEnded{demoted.instance, QStringLiteral("left as it is"), false};
     const auto fence = [&] {
-        return endWriting(link, demoted.instance, m_parts.connect(demoted.key(), withShortTimeout(settings->link)),
+        return endWriting(link, recordedIdentity(clusterOf(demoted.key()), demoted),
+                          m_parts.connect(demoted.key(), withShortTimeout(settings->link)),
                           settings->policy.useSuperReadOnly, inTheWay);
     };
     BATON_TRY(ended, fence());

@@ -7,6 +7,7 @@
 #include "server/store/tables/audittable.h"
 #include "server/store/tables/clusterrecordtable.h"
 #include "server/store/tables/instancetable.h"
+#include "server/store/tables/serverrecordtable.h"
 
 #include <algorithm>
 
@@ -120,6 +121,13 @@ Status ClusterKeeper::changeMaster(const ClusterRecordPtr &record) const
               message});
 }
 
+/// A rollback withdraws that. A plan that was abandoned does not, and an adoption has to follow.
+static bool isReplacedUnderPolicy(PlanLog &plans, const InstanceKey &master)
+{
+    const std::optional<DurabilityRecord> record = plans.recordOf(master).valueOr({}).record.durability;
+    return record && record->successor.isValid();
+}
+
 Result<bool> importPromotions(Database &database, const ClusterRecordWriter &writer)
 {
     constexpr Duration kRounding = 2s; // recoveries have whole seconds
@@ -130,7 +138,8 @@ Result<bool> importPromotions(Database &database, const ClusterRecordWriter &wri
     for (const ClusterRecordPtr &before : std::as_const(records)) {
         ClusterRecord record = *before;
         for (const Recovery &one : std::as_const(recoveries)) {
-            if (one.uid == record.plan && !one.successful && one.end != Wall{})
+            if (one.uid == record.plan && !one.successful && one.end != Wall{}
+                && !isReplacedUnderPolicy(writer.plans, one.oldMaster))
                 record = withoutPromotion(record, one.oldMaster);
             else if (one.successful && one.oldMaster == record.master && one.successor.isValid()
                      && one.successor != one.oldMaster && one.start > before->changed

@@ -6,6 +6,7 @@
 #include "model/durability/protection.h"
 #include "model/gtid/transactions.h"
 #include "model/membership/currentmaster.h"
+#include "model/membership/memberidentity.h"
 #include "model/planning/claims.h"
 #include "server/background/repair/durabilityservers.h"
 #include "server/core/log.h"
@@ -223,14 +224,13 @@ bool DurabilityKeeper::endPolicy(const InstanceKey &master)
 void DurabilityKeeper::watchReplicasOfReplaced(const Cluster &cluster, const Server &master)
 {
     for (const ServerPtr &replica : acknowledgersOfReplaced(cluster, master)) {
-        if (currentMaster(cluster).mayHavePassedTo(master.key()))
+        if (currentMaster(cluster).mayHavePassedTo(master.key()) || isStranger(cluster, master))
             return;
         const InstanceKey key = replica->key();
-        const ThreadState ioThread = replica->instance.replication.ioThread;
         // Also one that is not connected yet: its move to the new master may fail.
         if (!replica->observation.valid()) {
             m_parts.watch.probeSoon({key});
-        } else if (ioThread != ThreadState::Stopped) {
+        } else if (replica->instance.replication.ioThread != ThreadState::Stopped) {
             m_attempts.begin(key, [this, key, source = master.key()]() -> Attempts::End {
                 const Status done = stopAcknowledging(key, source);
                 return {500ms,

@@ -104,7 +104,7 @@ class OtherData(WithDba):
         master, _, empty = self.sb.nodes
         self.await_ok()
         self.verb(0, "drain", empty.address, "--reason", "reinstall", "--yes")
-        self.reinstall(empty, "--read-only=0")
+        self.reinstall(empty, "--loose-super-read-only=0", "--read-only=0")
         self.verb(0, "pause", "shop", "--reason", "restart", "--yes")
         self.wait(lambda: not self.baton.instance("n3")["ReadOnly"], LIMIT, "Baton does not see n3")
         self.baton.wait_stored()
