@@ -6,6 +6,7 @@
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
 #include "model/durability/upkeep.h"
+#include "model/membership/currentmaster.h"
 #include "model/text/printable.h"
 #include "model/topology/semisyncdefects.h"
 #include "model/topology/skippedtransactions.h"
@@ -89,6 +90,8 @@ Shortfall underPolicy(const Cluster &cluster, const Server &master, const Durabi
     if (!cluster.otherMasters.isEmpty() && master.observation.valid() && !master.instance.readOnly)
         return {u"split-brain"_s, u"%1 is a writable master too"_s.arg(cluster.otherMasters.first().toString()),
                 u"Make one of the two read-only."_s};
+    if (currentMaster(cluster).state == MasterState::InDoubt)
+        return {u"master-in-doubt"_s, u"%1 may no longer be the master"_s.arg(master.key().toString()), {}};
     if (!last.doubt.isEmpty())
         return {last.risk.rule.toString(), last.risk.text, remedyForDoubt(last.risk.rule, master.instance)};
     if (!master.observation.valid() && !last.unapplied.isEmpty())
@@ -147,6 +150,8 @@ QString lossOfServer(const Protection &protection, const LastCommit &last, qsize
             : u"If the master fails, acknowledged writes can be lost."_s;
     if (protection.reason == u"split-brain")
         return u"Each master lacks the writes of the other."_s;
+    if (protection.reason == u"master-in-doubt")
+        return u"No failover is possible until a person has named the master."_s;
     if (protection.blocksFailover)
         return u"If the master fails, writes stop until it is back or you accept a possible loss."_s;
     if (usable == 0 || protection.reason == u"filtered" || protection.reason == u"skipped")
@@ -216,8 +221,9 @@ Protection protectionOf(const Cluster &cluster, const Server &master, const Poli
                           .reason = shortfall.reason,
                           .why = shortfall.why,
                           .remedy = shortfall.remedy,
-                          .blocksFailover =
-                              record && (!last.doubt.isEmpty() || shortfall.reason == u"sql-thread-failed"),
+                          .blocksFailover = record
+                              && (!last.doubt.isEmpty() || shortfall.reason == u"sql-thread-failed"
+                                  || shortfall.reason == u"master-in-doubt"),
                           .commitsWait = hasWaitingCommits(master)};
     if (record && record->phase == DurabilityPhase::Alone)
         protection.state = ProtectionState::Alone;
@@ -287,7 +293,8 @@ QString stateText(const Protection &protection)
 QStringList protectionLines(const Protection &protection)
 {
     const QString why = protection.state == ProtectionState::Protected
-        ? u"commits wait for one of %1"_s.arg(serverNames(protection.acknowledgers))
+        ? u"commits wait for %1%2"_s.arg(protection.acknowledgers.size() > 1 ? u"one of " : u"",
+                                         serverNames(protection.acknowledgers))
         : protection.why;
     QStringList lines{u"The cluster is %1: %2."_s.arg(stateText(protection), why),
                       protection.remedy.isEmpty() ? QString() : u"Remedy: "_s + protection.remedy,

@@ -83,7 +83,13 @@ public:
             if (!confirmsMaster(m_byKey.value(key)))
                 missing << key;
         }
-        return 2 * missing.size() < voters ? QList<InstanceKey>() : missing;
+        if (2 * missing.size() < voters)
+            return {};
+        QList<InstanceKey> silent = missing;
+        silent.removeIf([this](const InstanceKey &key) {
+            return m_byKey.contains(key) && m_byKey.value(key)->observation.valid();
+        });
+        return silent.isEmpty() ? missing : silent;
     }
 
 private:

@@ -46,8 +46,8 @@ CurrentMaster currentMaster(const ClusterRecord &record, const QList<ServerPtr> 
 /// The same for all trees of a cluster. A tree without a record is judged by its shape when it was placed.
 CurrentMaster currentMaster(const Cluster &tree);
 
-/// The members that were replicating when the master last took writes, and that do not confirm it now: they do not respond, or have
-/// been moved below a server that does not. Empty if the others are a majority together with the master.
+/// Empty if the master and the members that confirm it are a majority of those that were replicating when it last took writes.
+/// Otherwise the voters that do not respond; or, if all do, those that have other data or a source that does not respond.
 QList<InstanceKey> missingForMajority(const Cluster &tree);
 
 } // namespace baton

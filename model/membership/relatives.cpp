@@ -54,7 +54,7 @@ ClusterPtr homeOf(const FleetSnapshot &fleet, const ClusterPtr &tree)
     const CurrentMaster current = currentMaster(*tree);
     const bool isChanged = current.state == MasterState::Changed;
     const ClusterPtr home = fleet.clusterOf(isChanged ? current.promoted.first() : current.master);
-    const bool isSecond = !isChanged && isLedByWriter(*tree);
+    const bool isSecond = current.isSettled() && isLedByWriter(*tree);
     return !home || isSecond || home->master()->instance.belongsToGroup() ? tree : home;
 }
 

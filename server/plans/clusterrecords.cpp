@@ -3,6 +3,7 @@
 #include "server/plans/clusterrecords.h"
 
 #include "model/planning/failover/restartingreplicas.h"
+#include "model/planning/singlemaster.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/policy.h"
 #include "server/store/raft/storecommands.h"
@@ -108,7 +109,8 @@ Status ClusterRecordWriter::changeMaster(const RecordUpdate &update, const Fleet
     return changeRecords(decisions, originator, now, servers, changes);
 }
 
-CurrentMaster askCurrentMaster(ServerJobs &jobs, const ClusterRecord &record, const InstanceKey &down)
+static QList<ServerPtr> askMembers(ServerJobs &jobs, const ClusterRecord &record, const QList<InstanceKey> &members,
+                                   const InstanceKey &down)
 {
     const auto look = [](ServerJob &job) -> Result<Instance> {
         BATON_CHECK(job.look());
@@ -127,12 +129,31 @@ CurrentMaster askCurrentMaster(ServerJobs &jobs, const ClusterRecord &record, co
         return std::make_shared<const Server>(std::move(server));
     };
     std::vector<std::future<ServerPtr>> responses;
-    for (const InstanceKey &key : record.members.keys())
+    for (const InstanceKey &key : members)
         responses.push_back(std::async(std::launch::async, ask, key));
     QList<ServerPtr> servers;
     for (std::future<ServerPtr> &response : responses)
         servers << response.get();
-    return currentMaster(record, servers);
+    return servers;
+}
+
+CurrentMaster askCurrentMaster(ServerJobs &jobs, const ClusterRecord &record, const InstanceKey &down)
+{
+    return currentMaster(record, askMembers(jobs, record, record.members.keys(), down));
+}
+
+Status askForMajority(ServerJobs &jobs, const ClusterRecord &record, const ServerRecord &ofMaster)
+{
+    Cluster cluster;
+    cluster.record = std::make_shared<const ClusterRecord>(record);
+    cluster.servers = askMembers(jobs, record, {record.master}, {});
+    Server master = *cluster.servers.first();
+    master.marks.record = SharedRecord(ofMaster);
+    master.observation.lastSeenWall = jobs.clock().wall(); // one that does not respond may be restarting
+    if (checkMajority(cluster, master).ok())
+        return Done{};
+    cluster.servers = askMembers(jobs, record, record.members.keys(), {});
+    return checkMajority(cluster, master);
 }
 
 } // namespace baton

@@ -29,4 +29,7 @@ struct ClusterRecordWriter {
 /// Asks all members in parallel, for a second at most. `down` is known not to respond.
 CurrentMaster askCurrentMaster(ServerJobs &jobs, const ClusterRecord &record, const InstanceKey &down = {});
 
+/// checkMajority() for the recorded master, on fresh responses. The other members are asked only if it has restarted.
+Status askForMajority(ServerJobs &jobs, const ClusterRecord &record, const ServerRecord &ofMaster);
+
 } // namespace baton

@@ -48,6 +48,19 @@ bool PlanRunner::isMasterAsPlanned()
     return false;
 }
 
+/// For a rollback, and for a promotion that is resumed. If the master has restarted, somebody may have promoted a server that is out of reach.
+StepOutcome PlanRunner::mayMakeWritable(const InstanceKey &server)
+{
+    const std::optional<ClusterRecord> cluster =
+        m_records.plans.clusterRecord(m_result.plan.clusterId).valueOr({}).record;
+    const ServerRecord record = m_records.plans.recordOf(server).valueOr({}).record;
+    const Status confirmed =
+        cluster && cluster->master == server && record.durability ? askForMajority(m_jobs, *cluster, record) : Done{};
+    if (confirmed.ok())
+        return {Done{}, {}};
+    return {Error{ErrorCode::Refused, confirmed.error().message}, confirmed.error().message};
+}
+
 /// Comes first in a rollback. Otherwise both servers could have the record of a master.
 bool PlanRunner::withdrawMasterChange(const QList<StepRecord> &done)
 {

@@ -379,6 +379,10 @@ struct PlanRunner::Beginning {
 
 StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
 {
+    if (step.kind == StepKind::SetWriteable && !m_former.isEmpty()) {
+        if (StepOutcome allowed = mayMakeWritable(step.target); !allowed.status.ok())
+            return allowed;
+    }
     if (isServerStep(step.kind)) {
         Promotion replacedBy;
         if (step.kind == StepKind::Attach && m_result.successorBinlog.isEmpty()) {

@@ -158,6 +158,7 @@ private:
     Status recordPromotion();
     bool withdrawMasterChange(const QList<StepRecord> &done);
     bool isMasterAsPlanned();
+    StepOutcome mayMakeWritable(const InstanceKey &server);
     bool undoOnServer(StepRecord &record, StepState was);
     Outcome submit(const Step &step, const Decision &decision);
     Status begin(StepRecord &record);

@@ -101,6 +101,8 @@ bool PlanRunner::undoOnServer(StepRecord &record, StepState was)
         m_unrestored.prepend(record);
         return false;
     }
+    if (changesReadOnly(record.step.kind) && !record.prior[u"readOnly"].toBool())
+        outcome = mayMakeWritable(record.step.target);
     if (outcome.status.ok())
         outcome = undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan), guardOfUndo(record.step));
     if (was == StepState::Started)

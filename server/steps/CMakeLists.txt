@@ -18,6 +18,7 @@ baton_add_library(baton_steps
     writes/roles.cpp
     rebuild/savingtransactions.cpp
     serversteps.cpp
+    undosteps.cpp
     writes/disabledevents.cpp
     replication/stopping.cpp
     replication/tending.cpp

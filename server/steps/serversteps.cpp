@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/serversteps.h"
 
-#include "model/analysis/receivererror.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/changes/serverchanges.h"
 #include "model/planning/plan/planwords.h"
@@ -22,6 +21,7 @@
 #include "server/steps/replication/unfinishedtransaction.h"
 #include "server/steps/replication/waitingsteps.h"
 #include "server/steps/sessions/clientsessions.h"
+#include "server/steps/undosteps.h"
 #include "server/steps/writes/disabledevents.h"
 #include "server/steps/writes/handover.h"
 #include "server/steps/writes/roles.h"
@@ -76,15 +76,6 @@ QJsonObject priorOf(const Instance &instance, Extent read)
     return prior;
 }
 
-/// Runs a job that may stop the applier. The applier stops only when its commit is done, and with
-/// semi-sync that may wait for replicas that are not there. So acknowledgements are switched off then.
-StepOutcome released(ServerJob &job, const std::function<StepOutcome()> &work)
-{
-    const bool waits = job.instance.semiSync.lacksReplicas()
-        && job.instance.replication.sqlThread != ThreadState::Stopped && !job.instance.sqlThreadUpToDate();
-    return waits ? withoutAcknowledgements(job, work) : work();
-}
-
 /// A step on its way.
 struct Task {
     Step step;
@@ -98,102 +89,6 @@ struct Task {
     MasterAddress address; ///< of `step.other`
     WriteGate gate{};
 };
-
-/// Points the replica at its former master again. That one may be dead, so this does not wait for the connection.
-StepOutcome pointBack(ServerJob &job, const InstanceKey &master, Threads starts)
-{
-    if (const Status changed = changeMaster(job, {master}); !changed.ok())
-        return failed(changed.error());
-    return ended(runAll(job, wordsFor(job.instance).start(starts)),
-                 QStringLiteral("below %1 again").arg(master.toString()));
-}
-
-/// What was fetched stays, because the master wrote it. Only a step that was interrupted leaves settings to restore.
-StepOutcome takeBackFetching(ServerJob &job, const QJsonObject &prior)
-{
-    if (prior.value(u"superReadOnly").toBool() && !job.instance.superReadOnly) {
-        const Status closed = job.link.execute(QStringLiteral("SET GLOBAL super_read_only = 1"));
-        if (!closed.ok())
-            return failed(closed.error());
-    }
-    return {Done{}, QStringLiteral("it keeps what it got")};
-}
-
-/// A step that is taken back, and the state that was there before it.
-struct Undoing {
-    const Step &step;
-    const QJsonObject &prior;
-    const Clock &clock;
-    Deadline deadline;
-    const WriteGate &gate;
-};
-
-StepOutcome takeBackMove(ServerJob &job, const Undoing &undoing)
-{
-    const Step &step = undoing.step;
-    const auto master = InstanceKey::parse(undoing.prior.value(QStringLiteral("master")).toString());
-    if (!master.ok())
-        return failed(master.error());
-    if (job.instance.replication.master == *master)
-        return resumeThreads(job, undoing.prior);
-    if (undoing.prior.contains(u"place"))
-        return released(job, [&] { return moveBackByCoordinates(job, *master, undoing.prior); });
-    // After a Fetch the threads stay stopped: undoing the step that stopped them, which came before it, starts them.
-    return released(
-        job, [&] { return pointBack(job, *master, step.kind == StepKind::Fetch ? Threads::None : step.starts); });
-}
-
-/// Sets the part of semi-sync back that `master on` and the like have changed.
-StepOutcome takeBackSemiSyncPart(ServerJob &job, const Undoing &undoing)
-{
-    const QString part = undoing.step.text.section(u' ', 0, 0);
-    const bool isMaster = part == u"master";
-    const QJsonValue was = undoing.prior.value(isMaster ? u"semiSyncMaster" : u"semiSyncReplica");
-    const bool is = isMaster ? job.instance.semiSync.masterEnabled : job.instance.semiSync.replicaEnabled;
-    if (was.isBool() && was.toBool() != is) {
-        const StepOutcome changed =
-            changeSemiSync(job, part + QStringLiteral(" %1").arg(was.toBool() ? u"on" : u"off"));
-        if (!changed.status.ok())
-            return changed;
-    }
-    return isMaster ? StepOutcome{Done{}, QStringLiteral("semi-sync is as before")} : resumeThreads(job, undoing.prior);
-}
-
-/// The source may be dead, so an IO thread that tries to connect is enough, unless the source refuses it.
-StepOutcome takeBackDetaching(ServerJob &job, const Undoing &undoing)
-{
-    const Replication &link = job.instance.replication;
-    if (!link.master.isDetached())
-        return resumeThreads(job, undoing.prior);
-    const StepOutcome reattached = reattachMasterHost(job, undoing.clock, {undoing.clock.now() + 1s});
-    if (reattached.status.ok() || !job.look().ok() || link.master.isDetached() || link.ioThread == ThreadState::Stopped
-        || isWordOfMaster(link.lastIoErrno))
-        return reattached;
-    return {Done{}, QStringLiteral("below %1 again").arg(link.master.toString())};
-}
-
-StepOutcome takeBackThreads(ServerJob &job, const Undoing &undoing)
-{
-    return restartThreads(job, undoing.prior);
-}
-
-StepOutcome takeBackReadOnly(ServerJob &job, const Undoing &undoing)
-{
-    return reopen(job, undoing.prior, undoing.gate);
-}
-
-StepOutcome takeBackLink(ServerJob &job, const Undoing &undoing)
-{
-    const Status restored = restoreLink(job, undoing.prior);
-    return ended(restored.ok() ? resumeThreads(job, undoing.prior).status : restored,
-                 QStringLiteral("its replication settings are restored"));
-}
-
-/// The undo of a step that has none. canBeTakenBack() tells so beforehand.
-StepOutcome stays(ServerJob &, const Undoing &undoing)
-{
-    return failed({ErrorCode::Refused, describeLasting(undoing.step), 0});
-}
 
 /// A kind of step on a server: how it is carried out, and taken back.
 struct StepRow {
@@ -399,6 +294,8 @@ StepOutcome takeBack(ServerJob &job, const Undoing &undoing, const DurabilityGua
     job.channel = undoing.step.channel;
     if (const Status looked = lookBeforeStep(job, row.kind, row.reads, guard); !looked.ok())
         return failed(looked.error());
+    if (isPromotedSince(job.instance, undoing))
+        return failed({ErrorCode::Refused, QStringLiteral("it has become a writable master meanwhile"), 0});
     // The step may have been given up within withoutAcknowledgements(). Under a policy, DurabilityKeeper sets semi-sync.
     const bool lacksSemiSync = !guard && row.undo != takeBackSemiSyncPart
         && undoing.prior.value(u"semiSyncMaster").toBool() && !job.instance.semiSync.masterEnabled;

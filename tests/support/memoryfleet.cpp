@@ -445,6 +445,14 @@ bool MemoryFleet::receive(MemoryServer &replica)
 bool MemoryFleet::apply(MemoryServer &replica)
 {
     MemoryServer::Link &link = replica.link;
+    if (!link.isStopping() || !link.lacksRest)
+        link.givesUpAt = kNever;
+    else if (link.givesUpAt == kNever)
+        link.givesUpAt = now() + 60s;
+    if (link.givesUpAt != kNever && now() >= link.givesUpAt)
+        link.lacksRest = false;
+    else if (link.givesUpAt != kNever)
+        m_due = std::min(m_due, link.givesUpAt);
     if (link.isStopping() && link.relayLog.isEmpty() && !link.lacksRest)
         replica.stopReplication(link.receiverStops, true);
     if (link.applier != Thread::Running || link.relayLog.isEmpty() || replica.locksTables || link.delay > 0)

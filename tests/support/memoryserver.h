@@ -47,8 +47,9 @@ struct MemoryServer {
         bool acknowledges = false;  ///< semi-sync, as it was set when the receiver started
         bool applierStops = false;  ///< once its commit is done
         bool receiverStops = false; ///< then, too
-        /// Its source was lost within a transaction: a MySQL applier does not stop before it hears from another one.
+        /// Its source was lost within a transaction: a MySQL applier stops only when it hears from another one, or after a minute.
         bool lacksRest = false;
+        Mono givesUpAt = kNever;
         QString sourceUuid;         ///< known from the first connection on
         bool isInHandshake = false; ///< a MariaDB then reports that it has logged in
         Mono connectsAt = kNever;   ///< the end of its pause after a failed attempt, or of its handshake

@@ -52,7 +52,7 @@ def main() -> int:
     parser.add_argument("--nodes", type=int, choices=(1, 2, 3), default=0,
                         help="one Baton, two on one backend, or three with raft (default: some lives of each)")
     parser.add_argument("--raft", action="store_const", dest="nodes", const=3, help="the same as --nodes 3")
-    parser.add_argument("--with", dest="groups", default="", metavar="GROUP,...", help="the groups of acts and laws (default: restarts,late,power)")
+    parser.add_argument("--with", dest="groups", default="", metavar="GROUP,...", help="the groups of acts and laws (default: restarts,late,power,dba)")
     parser.add_argument("--find", default="", metavar="PATTERN",
                         help="stop at the first violation whose `STEP: MESSAGE` matches this regular expression, and report no other")
     parser.add_argument("--tests", required=True, help=argparse.SUPPRESS)

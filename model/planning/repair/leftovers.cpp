@@ -40,12 +40,6 @@ bool changesThreads(StepKind kind)
     return kind == StepKind::StopReceiver || kind == StepKind::StopReplication || kind == StepKind::StartReplication;
 }
 
-bool changesReadOnly(StepKind kind)
-{
-    using enum StepKind;
-    return kind == MakeReadOnly || kind == SetReadOnly || kind == EndWriting || kind == SetWriteable;
-}
-
 bool changesSemiSync(StepKind kind)
 {
     return kind == StepKind::ChangeSemiSync || kind == StepKind::EnableSemiSync;
@@ -231,6 +225,12 @@ void addUnfinishedRejoin(Repairs &repairs, const PlanEnd &end)
 }
 
 } // namespace
+
+bool changesReadOnly(StepKind kind)
+{
+    using enum StepKind;
+    return kind == MakeReadOnly || kind == SetReadOnly || kind == EndWriting || kind == SetWriteable;
+}
 
 Repairs repairsAfter(const PlanEnd &end)
 {

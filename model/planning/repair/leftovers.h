@@ -23,6 +23,8 @@ struct PlanEnd {
     Wall at{};
 };
 
+bool changesReadOnly(StepKind kind);
+
 Repairs repairsAfter(const PlanEnd &end);
 
 /// The repair without the settings that these steps have changed since. They are of plans that have succeeded.

@@ -233,6 +233,7 @@ Status writeWritable(const Change &change, const PendingRepair &repair)
             return Done{};
     }
     BATON_CHECK(checkVerified(server));
+    BATON_CHECK(checkMajority(cluster, server));
     BATON_CHECK(makeWriteable(change));
     QList<Peer> &peers = change.writer.plan().peers;
     for (const InstanceKey &key : repair.mustRespond) {

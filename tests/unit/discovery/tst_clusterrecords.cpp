@@ -313,7 +313,7 @@ private Q_SLOTS:
         const auto drainC = [](F &f) { f.marks.marks[F::key("c")].tags.insert(kDrainTag.toString(), u"safe"_s); };
         QCOMPARE(missingAfter(nothing, failB), 0);
         QCOMPARE(missingAfter(nothing, [](F &f) { f.fail("b"), f.fail("c"); }), 2);
-        QCOMPARE(missingAfter(nothing, [](F &f) { f.fail("b"), f.probe("c", {F::below("b")}); }), 2);
+        QCOMPARE(missingAfter(nothing, [](F &f) { f.fail("b"), f.probe("c", {F::below("b")}); }), 1);
         QCOMPARE(missingAfter(drainC, failB), 1);
         QCOMPARE(missingAfter([](F &f) { f.fail("b"), f.fail("c"); }, nothing), 0);
     }

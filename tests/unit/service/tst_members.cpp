@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/assessment/assess.h"
 #include "model/assessment/explaining.h"
+#include "model/durability/protection.h"
 #include "server/core/log.h"
 #include "server/store/tables/serverrecordtable.h"
 #include "server/usecases/explain/analysing.h"
@@ -153,6 +154,9 @@ private Q_SLOTS:
         const ClusterProblem problem = site.mainProblem();
         QCOMPARE(problem.price.code, u"gives-up-transactions");
         QVERIFY(problem.commands.isEmpty());
+        QCOMPARE(site.listed(), {u"shop 3 failed"_s});
+        const ClusterPtr tree = site.service->watch.fleet()->clusterOf(key("a"));
+        QCOMPARE(protectionOf(*tree, *tree->master(), site.policy).reason, u"master-in-doubt");
     }
 
     void aPromotionThatIsUnfinishedKeepsTheOldMasterReadOnly_data()

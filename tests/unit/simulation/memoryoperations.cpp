@@ -179,6 +179,11 @@ void MemoryLife::settleMaster()
             m_world.servers.start(host);
         }
     }
+    // Without a policy, the old master may start writable beside theirs. Baton reports that split brain.
+    const auto isSplitBrain = [](const ClusterProblem &one) { return one.what.code == u"split-brain"; };
+    if (!hasPolicy() && seen.writers.size() > 1 && seen.writers.contains(m_rules.promotedBySql)
+        && m_lastMaster != m_rules.promotedBySql && std::ranges::any_of(problemsOfCluster(), isSplitBrain))
+        (void)change(u"set-read-only"_s, m_lastMaster);
     for (const FindingView &view : seen.writers.isEmpty() ? m_service->monitor.findings({}) : QList<FindingView>()) {
         const auto isAwaited = [&view](const QString &host) { return view.gate.why.contains(host + u":3306"_s); };
         const QStringList gone =
