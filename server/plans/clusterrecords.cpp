@@ -62,11 +62,24 @@ Result<QList<RecordChange>> dropServerRecords(PlanLog &plans, const ClusterRecor
     return changes;
 }
 
+/// The recorded master, and the one before it if the plan that replaced that one was abandoned before it had moved the alias.
+QList<InstanceKey> replacedMasters(const RecordUpdate &update, const FleetSnapshot &fleet)
+{
+    QList<InstanceKey> replaced{update.before->master};
+    for (const auto &[key, member] : update.before->members.asKeyValueRange()) {
+        const ClusterPtr tree = fleet.clusters.value(key.toString());
+        if (member.standing == MemberStanding::OldMaster && key != update.after->master && tree
+            && !update.before->plan.isEmpty() && tree->successorCluster.isEmpty()
+            && !isLostInRecovery(tree->master()->marks))
+            replaced << key;
+    }
+    return replaced;
+}
+
 /// What a failover stores about the old master and the replicas that it has left below that.
-QList<Decision> marksOfReplaced(const ClusterRecordWriter &writer, const RecordUpdate &update,
+QList<Decision> marksOfReplaced(const ClusterRecordWriter &writer, const InstanceKey &old, const RecordUpdate &update,
                                 const FleetSnapshot &fleet, const Policy &policy)
 {
-    const InstanceKey &old = update.before->master;
     const ServerPtr server = fleet.find(old);
     if (!server || mastersAbove(fleet, old).contains(update.after->master))
         return {};
@@ -97,11 +110,17 @@ Status ClusterRecordWriter::changeMaster(const RecordUpdate &update, const Fleet
     const InstanceKey &old = update.before->master, &master = update.after->master;
     const bool isAdoption = update.kind == RecordUpdate::Kind::Adoption;
     const Wall now = clock.wall();
-    QList<Decision> marks = isAdoption ? marksOfReplaced(*this, update, fleet, policy) : QList<Decision>();
+    QList<Decision> marks;
+    QStringList formerly;
+    for (const InstanceKey &key : isAdoption ? replacedMasters(update, fleet) : QList{old}) {
+        formerly << key.toString();
+        if (isAdoption)
+            marks << marksOfReplaced(*this, key, update, fleet, policy);
+    }
     for (const InstanceKey &key : isAdoption ? QList{master} : update.after->members.keys())
         marks << decision::endDowntime(originator, now, key, kLostInRecovery.toString());
     if (old != master)
-        marks << decision::renameCluster(originator, now, master.toString(), {{old.toString()}, {}, {}, {}});
+        marks << decision::renameCluster(originator, now, master.toString(), {formerly, {}, {}, {}});
     for (const Decision &mark : std::as_const(marks))
         BATON_CHECK(statusOf(decisions.submit(mark)));
     BATON_TRY(servers,

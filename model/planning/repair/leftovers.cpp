@@ -209,13 +209,14 @@ void turnToNewMaster(PendingRepair &repair, const Plan &plan)
     repair.isRollback = false;
 }
 
-/// A rejoin can fail after the server has got its new source, and then nothing else would start its replication. It is not detached
+/// A rejoin or rebuild can fail after the server has got its new source, and then nothing else would start its replication. It is not detached
 /// again, because it may replicate and acknowledge already. The repair does nothing to a server without that source.
 void addUnfinishedRejoin(Repairs &repairs, const PlanEnd &end)
 {
-    for (const StepRecord &record : end.unrestored) {
+    const bool isRebuild = end.plan.order.command == kRebuildCommand; // it is not rolled back
+    for (const StepRecord &record : isRebuild ? end.steps : end.unrestored) {
         const Step &step = record.step;
-        if (!givesSource(step.kind))
+        if (!givesSource(step.kind) || (isRebuild && record.state != StepState::Failed))
             continue;
         PendingRepair repair = replicating(step.other, threadsToStart(step, end.steps));
         repair.since = end.at;
@@ -249,7 +250,7 @@ Repairs repairsAfter(const PlanEnd &end)
         repair.since = end.at;
         repair.master = masterAfter(end);
     }
-    if (end.plan.order.command == kRejoinCommand)
+    if (end.plan.order.command == kRejoinCommand || end.plan.order.command == kRebuildCommand)
         addUnfinishedRejoin(repairs, end);
     return repairs;
 }

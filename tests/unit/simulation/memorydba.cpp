@@ -3,6 +3,7 @@
 //
 // MemoryLife's careful DBA, who works by SQL, does not tell Baton, and believes only the servers.
 #include "tests/support/memoryclient.h"
+#include "tests/support/memoryconnection.h"
 #include "tests/unit/simulation/memorylife.h"
 
 namespace baton::test {
@@ -12,6 +13,20 @@ using namespace Qt::StringLiterals;
 static GtidSet receivedBy(const MemoryServer &server)
 {
     return server.executed.united(server.link.retrieved);
+}
+
+static bool awaitsPromotion(const MemoryServer &server)
+{
+    const auto promotes = [](const MemoryStatement &one) { return one.text.contains(u"read_only = OFF"); };
+    return server.runs && std::ranges::any_of(server.connections, [&](const auto &connection) {
+        return connection->stage == MemoryConnection::Stage::OnItsWay && std::ranges::any_of(connection->request, promotes);
+    });
+}
+
+/// A replica discards events with its own server_id, so it never gets these back.
+static bool lacksOwnWrites(const MemoryServer &server, const MemoryServer &source)
+{
+    return source.executed.subtracted(server.executed).toString().contains(server.uuid);
 }
 
 /// The statements are MySQL's. Typing them takes a moment.
@@ -58,7 +73,12 @@ bool MemoryLife::isSafeToPromote(const QString &candidate)
         return !seen.servers.contains(host) || !isReached(seen.servers.at(host));
     };
     const bool isAllowed = 2 * std::ranges::count_if(m_replicating, isMissed) <= m_replicating.size();
+    // It also assumes that no promotion of Baton's is still on its way to another server.
+    const auto isBeingPromoted = [&](const QString &host) {
+        return host != candidate && awaitsPromotion(m_world.servers.state(host));
+    };
     return seen.servers.contains(candidate) && seen.writers.isEmpty() && isAllowed
+        && std::ranges::none_of(m_world.hosts, isBeingPromoted)
         && !seen.servers.at(candidate).link.lacksRest && std::ranges::none_of(seen.hanging, mayWrite)
         && std::ranges::none_of(seen.servers, hasMore);
 }
@@ -93,7 +113,7 @@ void MemoryLife::promoteBySql(const QString &candidate)
              .ok())
         return;
     for (const auto &[host, other] : look().servers) {
-        if (host != candidate && other.link.source.host != candidate && other.isFar == server.isFar)
+        if (host != candidate && other.link.source.host != candidate && other.isFar == server.isFar && !lacksOwnWrites(other, server))
             attachBySql(host, candidate);
     }
 }

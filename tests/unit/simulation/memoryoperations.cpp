@@ -170,20 +170,12 @@ void MemoryLife::settleMaster()
         if (cluster && m_service->real.publisher.publishing().doubts.contains(m_alias))
             (void)marking().submitMasters(kOperator, {cluster});
     }
-    // A late promotion has run beside theirs, and Baton pages for it. Commits wait there, so only a kill makes it read-only.
-    for (const QString &host :
-         !m_rules.promotedBySql.isEmpty() && seen.writers.size() > 1 ? seen.writers : QStringList()) {
-        if (seen.servers.at(host).ranUnseenAt != kNever && host != m_rules.promotedBySql
-            && std::ranges::any_of(problemsOfCluster(), isInDoubt)) {
-            m_world.servers.kill(host);
-            m_world.servers.start(host);
-        }
-    }
-    // Without a policy, the old master may start writable beside theirs. Baton reports that split brain.
+    // Without a policy, another server may start writable beside theirs. Baton reports that split brain.
     const auto isSplitBrain = [](const ClusterProblem &one) { return one.what.code == u"split-brain"; };
-    if (!hasPolicy() && seen.writers.size() > 1 && seen.writers.contains(m_rules.promotedBySql)
-        && m_lastMaster != m_rules.promotedBySql && std::ranges::any_of(problemsOfCluster(), isSplitBrain))
-        (void)change(u"set-read-only"_s, m_lastMaster);
+    for (const QString &host : hasPolicy() || !seen.writers.contains(m_rules.promotedBySql) ? QStringList() : seen.writers) {
+        if (host != m_rules.promotedBySql && std::ranges::any_of(problemsOfCluster(), isSplitBrain))
+            (void)change(u"set-read-only"_s, host);
+    }
     for (const FindingView &view : seen.writers.isEmpty() ? m_service->monitor.findings({}) : QList<FindingView>()) {
         const auto isAwaited = [&view](const QString &host) { return view.gate.why.contains(host + u":3306"_s); };
         const QStringList gone =
@@ -319,6 +311,7 @@ QString MemoryLife::rename(const QString & /*server*/, const QString & /*other*/
 /// Baton finds it again through its master.
 QString MemoryLife::forget(const QString &server, const QString & /*other*/)
 {
+    m_forgotten << server;
     return errorIn(marking().forget(kOperator, {server, 3306}));
 }
 

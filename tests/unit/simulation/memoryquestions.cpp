@@ -288,7 +288,8 @@ QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
     }
     if (!mayStandAside(host, seen))
         wrong << u"%1 does not follow, and nobody stopped it; Baton says: %2"_s.arg(host, said);
-    else if (said.isEmpty() && problemsAbout(host).isEmpty() && !Seen::hears(server))
+    else if (said.isEmpty() && problemsAbout(host).isEmpty() && !Seen::hears(server)
+             && (!m_forgotten.contains(host) || m_service->watch.fleet()->find(server.key)))
         wrong << u"%1 does not follow, and Baton reports nothing"_s.arg(host);
     return wrong;
 }
