@@ -269,7 +269,7 @@ Recoverer::Forecast Recoverer::forecast(const Planner &planner, const Finding &f
 /// A master can fail before the leader has stored the record of its cluster, or before the fleet shows its promotion there.
 static ClusterPtr withRecord(const ClusterPtr &tree, const InstanceKey &failed, const RecoveryParts &parts)
 {
-    if (tree->record && currentMaster(*tree).isSettled())
+    if (tree->record && tree->find(tree->record->master) && currentMaster(*tree).isSettled())
         return tree;
     parts.recordClusters();
     const ClusterPtr now = parts.watch.fleet()->clusterOf(failed);

@@ -49,6 +49,9 @@ void ClusterKeeper::tick()
         return;
     if (std::ranges::none_of(all, showsPromotion) || !importPromotions(m_parts.database, writer()).valueOr(true))
         (void)storeAll(all, *fleet);
+    // The fleet may not yet have shown a promotion that another process had just made.
+    if (std::ranges::any_of(all, [](const RecordUpdates &updates) { return !updates.first().before; }))
+        (void)importPromotions(m_parts.database, writer());
     m_parts.showRecords();
 }
 
