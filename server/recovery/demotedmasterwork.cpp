@@ -134,7 +134,9 @@ bool Recoverer::isMeantToBeClosed(const ServerPtr &master) const
 {
     const std::optional<Wall> closed =
         master ? m_parts.plans.closedByHand(master->key()).valueOr(std::nullopt) : std::nullopt;
-    if (!closed)
+    const ClusterPtr cluster = closed ? clusterOf(master->key()) : nullptr;
+    const ClusterRecordPtr record = cluster ? cluster->record : nullptr;
+    if (!closed || (record && record->isAdopted && record->changed > *closed))
         return false;
     constexpr Duration kNoticed = 1min;
     const Mono seen = master->observation.closing.seen;

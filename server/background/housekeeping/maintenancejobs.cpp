@@ -105,6 +105,14 @@ bool mayTakeAlias(const Cluster &tree, const Server &holder, const FleetSnapshot
     return !root->instance.readOnly && !isInUse && !mayBeEmpty;
 }
 
+/// Whether the tree has left a cluster to which a person has given an alias. What it suggests is then the alias that was overridden.
+bool isPartOfRenamed(const Cluster &tree, const QHash<QString, QString> &overrides)
+{
+    const auto isRenamed = [&overrides](const ServerPtr &one) { return overrides.contains(one->clusterName); };
+    return tree.record && (!tree.find(tree.record->master) || !tree.record->splitFrom.isEmpty())
+        && !overrides.contains(tree.name) && std::ranges::any_of(tree.relatives, isRenamed);
+}
+
 } // namespace
 
 MaintenanceJobs::MaintenanceJobs(MaintenanceParts parts, const MaintenanceRules &rules)
@@ -237,6 +245,8 @@ Status MaintenanceJobs::keepAliases()
     for (auto it = known.cbegin(); it != known.cend(); ++it)
         holders.insert(it->name, it.key());
     wanted.removeIf([&](const auto &one) {
+        if (one.value() != one.key() && isPartOfRenamed(*fleet->clusters.value(one.key()), overrides))
+            return true;
         const QString stored = holders.value(one.value(), one.key());
         const ServerPtr holder =
             stored == one.key() || overrides.contains(one.key()) ? nullptr : fleet->find(keyFromText(stored));

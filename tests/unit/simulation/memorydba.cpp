@@ -19,7 +19,8 @@ static bool awaitsPromotion(const MemoryServer &server)
 {
     const auto promotes = [](const MemoryStatement &one) { return one.text.contains(u"read_only = OFF"); };
     return server.runs && std::ranges::any_of(server.connections, [&](const auto &connection) {
-        return connection->stage == MemoryConnection::Stage::OnItsWay && std::ranges::any_of(connection->request, promotes);
+        const bool isBeingSent = !connection->isClosed && connection->next == 0 && !connection->answer.error;
+        return (isBeingSent || connection->stage == MemoryConnection::Stage::OnItsWay) && std::ranges::any_of(connection->request, promotes);
     });
 }
 
@@ -53,6 +54,7 @@ void MemoryLife::attachBySql(const QString &host, const QString &source)
     (void)runSql(host,
                  u"SET GLOBAL rpl_semi_sync_source_enabled = OFF; STOP REPLICA; %1%2; START REPLICA"_s.arg(
                      position, change.arg(source)));
+    m_attachedBySql[host] = m_world.servers.state(host).linkChangedAt;
 }
 
 bool MemoryLife::isSafeToPromote(const QString &candidate)

@@ -67,7 +67,12 @@ QString MemoryLife::cutPower(const QString &server, const QString &seconds)
     if (!look().servers.contains(server))
         return {};
     m_outside << server;
+    const MemoryServer before = m_world.servers.state(server);
     m_world.servers.cutPower(server, MemoryFleet::Damage(seconds.toInt() % 3));
+    // Baton cannot tell that from a change that the DBA has taken back.
+    if (m_attachedBySql.value(server, Mono::max()) == before.linkChangedAt
+        && m_world.servers.state(server).link.source != before.link.source)
+        m_stopped << server;
     if (!hasPolicy() && m_world.servers.state(server).link.isDamaged) // only a person resets its relay log
         m_stopped << server;
     countLosses();

@@ -269,6 +269,7 @@ private:
     QHash<QString, int> m_promotions;            ///< of each server, before the present act
     QSet<QString> m_stopped;                     ///< replicas that an act stopped
     QSet<QString> m_outside;                     ///< servers that were away, until they follow again
+    QHash<QString, Mono> m_attachedBySql;        ///< see MemoryServer::linkChangedAt
     QSet<QString> m_forgotten;                   ///< Baton finds them again only below a server that it knows
     QSet<QString> m_leftBehind;                  ///< those of them that a restore has made Baton forget about
     std::unique_ptr<MemoryService> m_peer;       ///< the second node on a shared backend

@@ -267,6 +267,8 @@ QStringList MemoryLife::commitsWait(const Seen &seen)
 QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
 {
     const MemoryServer &server = seen.servers.at(host);
+    if (m_forgotten.contains(host) && !seen.follows(host) && !m_service->watch.fleet()->find(server.key))
+        return {};
     const QString said = told(host);
     GtidSet alone = seen.alone(host).subtracted(m_told);
     if (!seen.follows(host)) // it is told that it does not, and which acknowledged ones went with it
@@ -288,8 +290,7 @@ QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
     }
     if (!mayStandAside(host, seen))
         wrong << u"%1 does not follow, and nobody stopped it; Baton says: %2"_s.arg(host, said);
-    else if (said.isEmpty() && problemsAbout(host).isEmpty() && !Seen::hears(server)
-             && (!m_forgotten.contains(host) || m_service->watch.fleet()->find(server.key)))
+    else if (said.isEmpty() && problemsAbout(host).isEmpty() && !Seen::hears(server))
         wrong << u"%1 does not follow, and Baton reports nothing"_s.arg(host);
     return wrong;
 }
