@@ -89,6 +89,7 @@ QJsonObject toJson(const ClusterRecord &record)
             {u"changed"_s, microsecondsOf(record.changed)},
             {u"plan"_s, record.plan},
             {u"formerMasterEpoch"_s, record.formerMasterEpoch},
+            {u"predecessor"_s, record.predecessor.isValid() ? record.predecessor.toString() : QString()},
             {u"adopted"_s, record.isAdopted},
             {u"hasTakenWrites"_s, record.hasTakenWrites},
             {u"gtidSources"_s, QJsonArray::fromStringList(record.gtidSources)},
@@ -106,6 +107,7 @@ ClusterRecord clusterRecordFrom(const QJsonObject &json)
                          .changed = timeIn(json[u"changed"]),
                          .plan = json[u"plan"].toString(),
                          .formerMasterEpoch = json[u"formerMasterEpoch"].toInteger(),
+                         .predecessor = keyIn(json[u"predecessor"].toString()),
                          .isAdopted = json[u"adopted"].toBool(),
                          .hasTakenWrites = json[u"hasTakenWrites"].toBool(),
                          .gtidSources = json[u"gtidSources"].toVariant().toStringList()};
@@ -128,6 +130,7 @@ ClusterRecord withMaster(ClusterRecord record, const InstanceKey &master, Wall n
     record.masterEpoch = ++record.epoch;
     record.changed = now;
     record.plan.clear();
+    record.predecessor = {};
     record.isAdopted = false;
     record.hasTakenWrites = true;
     return record;
@@ -156,6 +159,7 @@ ClusterRecord withoutPromotion(ClusterRecord record, const InstanceKey &oldMaste
     record.masterEpoch = record.formerMasterEpoch;
     ++record.epoch;
     record.plan.clear();
+    record.predecessor = {};
     return record;
 }
 

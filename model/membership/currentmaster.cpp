@@ -113,11 +113,17 @@ private:
         return server.observation.lastSeenWall - server.observation.latency > m_record.changed;
     }
 
-    /// A plan could not reset the source of its new master, which has started its threads again at a restart.
+    /// A plan has not reset the source of its new master, which has started its threads again at a restart.
     bool awaitsReset(const Server &server) const
     {
-        const std::optional<PendingRepair> &repair = server.marks.record->repair;
-        return server.key() == m_record.master && repair && repair->source == InstanceKey();
+        if (server.key() != m_record.master)
+            return false;
+        if (const std::optional<PendingRepair> &repair = server.marks.record->repair;
+            repair && repair->source == InstanceKey())
+            return true;
+        const ServerPtr source = m_byKey.value(server.instance.replication.master);
+        return !m_record.plan.isEmpty() && source && source->key() == m_record.members.value(server.key()).source
+            && source->observation.valid() && source->instance.readOnly && !hasMoreOfHistory(*source, m_master, true);
     }
 
     /// Somebody has made the master a replica of a server that has not responded since. That one's last response makes them look like

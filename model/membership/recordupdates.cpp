@@ -103,12 +103,20 @@ public:
             m_record.isAdopted = true;
             return {{m_before, m_record, RecordUpdate::Kind::Adoption}};
         }
+        if (m_record.predecessor.isValid() && current.state == MasterState::Recorded && isWritableMaster(*m_master)) {
+            m_record.predecessor = {};
+            m_record.plan.clear();
+            m_record.isAdopted = true;
+            return {{m_before, m_record, RecordUpdate::Kind::Adoption}};
+        }
         RecordUpdates parts;
         noteEvidence(current);
         if (current.master != m_record.master)
             takeAsRoot(current.master);
         else if (m_master->observation.valid() && !m_master->instance.readOnly && isOfCluster(*m_master))
             parts = noteWrites();
+        else if (m_master->observation.valid() && m_master->instance.readOnly)
+            parts = takeBackParts();
         if (hasChosenAlias(*m_tree))
             m_record.splitFrom.clear();
         return m_record == *m_before ? RecordUpdates() : RecordUpdates{{m_before, m_record}} + parts;
@@ -264,6 +272,21 @@ private:
             && ((hasChosenAlias(tree) && tree.alias != m_tree->alias) || (hasReplicas && isLedByWriter(tree)));
     }
 
+    /// A split brain has ended in favour of a part that has no alias, so its master counts as promoted. Returns the records to delete.
+    RecordUpdates takeBackParts()
+    {
+        RecordUpdates parts;
+        for (const InstanceKey &key : m_tree->otherMasters) {
+            const ClusterPtr tree = m_fleet.clusterOf(key);
+            if (tree->record->splitFrom != m_record.id || tree->record->master != key || !isLeftFor(*tree))
+                continue;
+            for (const ServerPtr &server : tree->servers)
+                m_record.members.insert(server->key(), newMember(*server));
+            parts << RecordUpdate{tree->record, std::nullopt};
+        }
+        return parts;
+    }
+
     /// The master takes writes. Returns the records of the parts that were split off.
     RecordUpdates noteWrites()
     {
@@ -379,13 +402,19 @@ RecordUpdates updatesOf(const ClusterRecordPtr &record, const FleetSnapshot &fle
 QList<RecordUpdates> recordUpdates(const FleetSnapshot &fleet, Wall now)
 {
     QList<RecordUpdates> all = updatesForUnrecorded(fleet, now);
-    QSet<QString> joined;
+    QSet<QString> changed;
     for (const RecordUpdates &updates : std::as_const(all))
-        joined << updates.first().after->id;
+        changed << updates.first().after->id;
+    const auto isChanged = [&changed](const RecordUpdate &one) {
+        return one.before && changed.contains(one.before->id);
+    };
     for (const ClusterRecordPtr &record : fleet.records) {
-        if (const RecordUpdates updates = joined.contains(record->id) ? RecordUpdates() : updatesOf(record, fleet, now);
-            !updates.isEmpty())
-            all << updates;
+        const RecordUpdates updates = changed.contains(record->id) ? RecordUpdates() : updatesOf(record, fleet, now);
+        if (updates.isEmpty() || std::ranges::any_of(updates, isChanged))
+            continue;
+        all << updates;
+        for (const RecordUpdate &update : updates)
+            changed << (update.before ? update.before->id : update.after->id);
     }
     return all;
 }

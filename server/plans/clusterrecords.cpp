@@ -62,20 +62,6 @@ Result<QList<RecordChange>> dropServerRecords(PlanLog &plans, const ClusterRecor
     return changes;
 }
 
-/// The recorded master, and the one before it if the plan that replaced that one was abandoned before it had moved the alias.
-QList<InstanceKey> replacedMasters(const RecordUpdate &update, const FleetSnapshot &fleet)
-{
-    QList<InstanceKey> replaced{update.before->master};
-    for (const auto &[key, member] : update.before->members.asKeyValueRange()) {
-        const ClusterPtr tree = fleet.clusters.value(key.toString());
-        if (member.standing == MemberStanding::OldMaster && key != update.after->master && tree
-            && !update.before->plan.isEmpty() && tree->successorCluster.isEmpty()
-            && !isLostInRecovery(tree->master()->marks))
-            replaced << key;
-    }
-    return replaced;
-}
-
 /// What a failover stores about the old master and the replicas that it has left below that.
 QList<Decision> marksOfReplaced(const ClusterRecordWriter &writer, const InstanceKey &old, const RecordUpdate &update,
                                 const FleetSnapshot &fleet, const Policy &policy)
@@ -112,17 +98,21 @@ Status ClusterRecordWriter::changeMaster(const RecordUpdate &update, const Fleet
     const Wall now = clock.wall();
     QList<Decision> marks;
     QStringList formerly;
-    for (const InstanceKey &key : isAdoption ? replacedMasters(update, fleet) : QList{old}) {
+    for (const InstanceKey &key : {old, update.before->predecessor}) {
+        if (!key.isValid() || key == master)
+            continue;
         formerly << key.toString();
         if (isAdoption)
             marks << marksOfReplaced(*this, key, update, fleet, policy);
     }
     for (const InstanceKey &key : isAdoption ? QList{master} : update.after->members.keys())
         marks << decision::endDowntime(originator, now, key, kLostInRecovery.toString());
-    if (old != master)
+    if (!formerly.isEmpty())
         marks << decision::renameCluster(originator, now, master.toString(), {formerly, {}, {}, {}});
     for (const Decision &mark : std::as_const(marks))
         BATON_CHECK(statusOf(decisions.submit(mark)));
+    if (isAdoption && old == master) // the plan has passed the policy on
+        return changeRecords(decisions, originator, now, {}, changes);
     BATON_TRY(servers,
               isAdoption ? passPolicyOn(plans, old, *fleet.find(master)) : dropServerRecords(plans, *update.before));
     return changeRecords(decisions, originator, now, servers, changes);

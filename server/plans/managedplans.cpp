@@ -22,6 +22,18 @@ Status PlanRunner::recordPromotion()
     return durability().storeMasterChange(m_uid, plan);
 }
 
+/// For a plan that has failed without a rollback of the record. The adoption that follows takes the alias from the old master.
+Status PlanRunner::notePredecessor()
+{
+    const StoredCluster stored = m_records.plans.clusterRecord(m_result.plan.clusterId).valueOr({});
+    if (!stored.record || stored.record->plan != m_uid)
+        return Done{};
+    ClusterRecord record = *stored.record;
+    record.predecessor = m_result.plan.oldMaster;
+    return ClusterRecordWriter{m_records.plans, m_records.decisions, m_records.clock, m_records.originator}.store(
+        {{std::make_shared<const ClusterRecord>(*stored.record), record}});
+}
+
 /// Asks the servers, unless it has just done so. Without the backend, a rollback runs only for a moment after the plan's last record.
 bool PlanRunner::isMasterAsPlanned()
 {
@@ -38,7 +50,10 @@ bool PlanRunner::isMasterAsPlanned()
             askCurrentMaster(m_jobs, *record, plan.isChange() ? InstanceKey() : plan.oldMaster);
         // A member that hangs must not delay each step.
         m_masterTrustedUntil = m_records.clock.now() + 200ms + (m_records.clock.now() - asked);
-        if (current.isSettled() && !current.promoted.contains(plan.successor))
+        // Until the promotion, the recorded master is a replica of the old one, to which a rollback leads anyway.
+        const bool isOnlyRecorded =
+            record->plan == m_uid && !m_result.pastNoReturn && current.promoted == QList{plan.oldMaster};
+        if (isOnlyRecorded || (current.isSettled() && !current.promoted.contains(plan.successor)))
             return true;
         other = current.promoted.value(0, current.master);
     }

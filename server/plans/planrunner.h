@@ -157,6 +157,7 @@ private:
     DurabilityGuard guardOfUndo(const Step &undone) const;
     Status recordPromotion();
     bool withdrawMasterChange(const QList<StepRecord> &done);
+    Status notePredecessor();
     bool isMasterAsPlanned();
     StepOutcome mayMakeWritable(const InstanceKey &server);
     bool undoOnServer(StepRecord &record, StepState was);

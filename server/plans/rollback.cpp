@@ -135,7 +135,9 @@ void PlanRunner::recordLeftovers(bool isSuccessful)
     for (PendingRepair &repair : repairs)
         repair.epoch = !hasNewEpoch ? m_result.plan.epoch : cluster.record ? cluster.record->epoch : 0;
     const RepairRecords records{m_records.plans, m_records.decisions, m_records.clock, m_records.originator};
-    const Status stored = records.add(repairs);
+    Status stored = records.add(repairs);
+    if (stored.ok() && !isSuccessful && replacesMaster(m_result.plan))
+        stored = notePredecessor();
     if (stored.ok())
         return;
     m_handedOver = true;

@@ -129,14 +129,18 @@ bool Recoverer::isHarmless(const Server &demoted) const
     return !isFenced(demoted.marks) && (isLostReplica || wasPromotedLast(demoted.key()));
 }
 
+/// What earlier plans have done to read_only says nothing once a person has changed the master.
+static Wall adoptedAt(const ClusterPtr &cluster)
+{
+    return cluster && cluster->record && cluster->record->isAdopted ? cluster->record->changed : Wall();
+}
+
 /// Whether an operator made it read-only with set-read-only, and it has taken no writes since.
 bool Recoverer::isMeantToBeClosed(const ServerPtr &master) const
 {
     const std::optional<Wall> closed =
         master ? m_parts.plans.closedByHand(master->key()).valueOr(std::nullopt) : std::nullopt;
-    const ClusterPtr cluster = closed ? clusterOf(master->key()) : nullptr;
-    const ClusterRecordPtr record = cluster ? cluster->record : nullptr;
-    if (!closed || (record && record->isAdopted && record->changed > *closed))
+    if (!closed || adoptedAt(clusterOf(master->key())) > *closed)
         return false;
     constexpr Duration kNoticed = 1min;
     const Mono seen = master->observation.closing.seen;
@@ -145,7 +149,7 @@ bool Recoverer::isMeantToBeClosed(const ServerPtr &master) const
 
 bool Recoverer::isPromotionInDoubt(const InstanceKey &server) const
 {
-    return m_parts.plans.isPromotionInDoubt(server).valueOr(false);
+    return m_parts.plans.isPromotionInDoubt(server, adoptedAt(clusterOf(server))).valueOr(false);
 }
 
 /// Ends the session that may still make the server writable. A plan that works there has done that already, and keeps its own session.

@@ -25,6 +25,11 @@ Result<ServerPtr> newMaster(const Change &change)
         return successor;
     if (const ServerPtr successor = successorOf(change.fleet, change.server->key()))
         return successor;
+    // Somebody has reset a replica that a failover had given up. Baton does not rejoin that one by itself.
+    const ClusterPtr tree = change.fleet.clusterOf(change.server->key());
+    if (change.order.orderer == Orderer::Person && isLostInRecovery(change.server->marks) && tree
+        && !hasRecordedMaster(*tree))
+        return change.writer.known(tree->record->master);
     return cannotPlan(
         u"no-successor",
         QStringLiteral("no server is known to have taken over from %1; name the new master: -d HOST:PORT"),

@@ -33,6 +33,11 @@ static bool showsPromotion(const RecordUpdates &updates)
         || (update.after && std::ranges::any_of(update.after->members, &ClusterMember::isPromoted));
 }
 
+static bool addsRecord(const RecordUpdates &updates)
+{
+    return std::ranges::any_of(updates, [](const RecordUpdate &update) { return !update.before; });
+}
+
 ClusterKeeper::ClusterKeeper(Parts parts, const Policy &policy)
     : m_parts(std::move(parts))
     , m_policy(std::make_shared<const Policy>(policy))
@@ -42,15 +47,21 @@ ClusterKeeper::ClusterKeeper(Parts parts, const Policy &policy)
 void ClusterKeeper::tick()
 {
     const std::lock_guard lock(m_ticking);
-    const FleetPtr fleet = m_parts.watch.fleet();
+    FleetPtr fleet = m_parts.watch.fleet();
     noteUnseenMasters(*fleet);
-    const QList<RecordUpdates> all = recordUpdates(*fleet, m_parts.clock.wall());
-    if (all.isEmpty())
+    QList<RecordUpdates> all = recordUpdates(*fleet, m_parts.clock.wall());
+    const Result<QList<Plan>> open = all.isEmpty() ? QList<Plan>() : m_parts.plans.openPlans();
+    if (all.isEmpty() || !open.ok())
         return;
+    // The fleet may not yet show the names and downtimes of a plan that has just ended.
+    if (std::ranges::any_of(all, addsRecord)) {
+        m_parts.showRecords();
+        fleet = m_parts.watch.fleet();
+        all = recordUpdates(*fleet, m_parts.clock.wall());
+    }
     if (std::ranges::none_of(all, showsPromotion) || !importPromotions(m_parts.database, writer()).valueOr(true))
-        (void)storeAll(all, *fleet);
-    // The fleet may not yet have shown a promotion that another process had just made.
-    if (std::ranges::any_of(all, [](const RecordUpdates &updates) { return !updates.first().before; }))
+        (void)storeAll(all, *fleet, *open);
+    if (std::ranges::any_of(all, addsRecord)) // the servers' responses may be older than that plan too
         (void)importPromotions(m_parts.database, writer());
     m_parts.showRecords();
 }
@@ -68,10 +79,10 @@ void ClusterKeeper::noteUnseenMasters(const FleetSnapshot &fleet) const
     }
 }
 
-Status ClusterKeeper::storeAll(const QList<RecordUpdates> &all, const FleetSnapshot &fleet) const
+Status ClusterKeeper::storeAll(const QList<RecordUpdates> &all, const FleetSnapshot &fleet,
+                               const QList<Plan> &open) const
 {
     constexpr qsizetype kRecordsPerEntry = 100;
-    BATON_TRY(open, m_parts.plans.openPlans());
     std::optional<QList<InstanceKey>> listed;
     RecordUpdates batch;
     for (const RecordUpdates &updates : all) {
@@ -109,9 +120,9 @@ Status ClusterKeeper::changeMaster(const ClusterRecordPtr &record) const
     BATON_CHECK(writer().changeMaster(update, *fleet, *m_policy.get()));
     const InstanceKey &master = update.after->master;
     const bool isAdoption = update.kind == RecordUpdate::Kind::Adoption;
+    const InstanceKey &old = master == record->master ? record->predecessor : record->master;
     const QString message = isAdoption
-        ? u"Somebody has promoted %1 in place of %2, so it is the master now."_s.arg(master.toString(),
-                                                                                     record->master.toString())
+        ? u"Somebody has promoted %1 in place of %2, so it is the master now."_s.arg(master.toString(), old.toString())
         : u"The servers of the cluster of %1 have other data now, so they count as a new cluster."_s.arg(
             master.toString());
     logWarning(message);

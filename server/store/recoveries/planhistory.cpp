@@ -162,15 +162,17 @@ Result<std::optional<Wall>> PlanTable::lastPromotionOf(const InstanceKey &server
     return std::optional<Wall>();
 }
 
-Result<bool> PlanTable::isPromotionInDoubt(const InstanceKey &server)
+Result<bool> PlanTable::isPromotionInDoubt(const InstanceKey &server, Wall since)
 {
     bool isInDoubt = false;
     // A step has a prior state once it has reached its server.
     BATON_CHECK(m_database.read(
-        QStringLiteral("select s.kind, s.state, exists (select 1 from baton_plan p where p.recovery_uid = "
-                       "s.recovery_uid and p.revision = s.revision and p.state = 'open') from baton_step s where "
-                       "s.target = ? and (s.kind = ? or length(s.prior) > 2) order by s.seq desc limit 1"),
-        {sqlText(keyToText(server)), toString(StepKind::SetWriteable)}, [&isInDoubt](const Row &row) {
+        QStringLiteral(
+            "select s.kind, s.state, exists (select 1 from baton_plan p where p.recovery_uid = "
+            "s.recovery_uid and p.revision = s.revision and p.state = 'open') from baton_step s where "
+            "s.target = ? and (s.kind = ? or length(s.prior) > 2) and s.started_at >= ? order by s.seq desc limit 1"),
+        {sqlText(keyToText(server)), toString(StepKind::SetWriteable), toMicroseconds(since)},
+        [&isInDoubt](const Row &row) {
             const bool isGivenUp = row.text(1) == u"failed" || (row.text(1) == u"started" && !row.flag(2));
             isInDoubt = row.text(0) == toString(StepKind::SetWriteable) && isGivenUp;
         }));

@@ -103,8 +103,8 @@ public:
     Result<bool> interruptRepairs(const QList<InstanceKey> &servers, Wall at);
     /// Whether an open plan of any process makes `server` a master.
     Result<bool> isBeingPromoted(const InstanceKey &server);
-    /// Whether a plan has given up making `server` writable, and no step has had its lock since. That request may still arrive.
-    Result<bool> isPromotionInDoubt(const InstanceKey &server);
+    /// Whether a plan has given up making `server` writable after `since`, and no later step has had its lock. That request may still arrive.
+    Result<bool> isPromotionInDoubt(const InstanceKey &server, Wall since);
     /// The newest change by hand that succeeded, was not undone, and moved `server` or a replica to or from it; NotFound when there
     /// is none.
     Result<Plan> lastMoveOf(const InstanceKey &server);

@@ -19,9 +19,9 @@ static bool awaitsPromotion(const MemoryServer &server)
 {
     const auto promotes = [](const MemoryStatement &one) { return one.text.contains(u"read_only = OFF"); };
     return server.runs && std::ranges::any_of(server.connections, [&](const auto &connection) {
-        const bool isBeingSent = !connection->isClosed && connection->next == 0 && !connection->answer.error;
-        return (isBeingSent || connection->stage == MemoryConnection::Stage::OnItsWay) && std::ranges::any_of(connection->request, promotes);
-    });
+               return connection->stage == MemoryConnection::Stage::OnItsWay
+                   && std::ranges::any_of(connection->request, promotes);
+           });
 }
 
 /// A replica discards events with its own server_id, so it never gets these back.
@@ -77,12 +77,12 @@ bool MemoryLife::isSafeToPromote(const QString &candidate)
     const bool isAllowed = 2 * std::ranges::count_if(m_replicating, isMissed) <= m_replicating.size();
     // It also assumes that no promotion of Baton's is still on its way to another server.
     const auto isBeingPromoted = [&](const QString &host) {
-        return host != candidate && awaitsPromotion(m_world.servers.state(host));
+        return host != candidate
+            && ((host == m_aboutToPromote && !m_service->isKilled()) || awaitsPromotion(m_world.servers.state(host)));
     };
     return seen.servers.contains(candidate) && seen.writers.isEmpty() && isAllowed
-        && std::ranges::none_of(m_world.hosts, isBeingPromoted)
-        && !seen.servers.at(candidate).link.lacksRest && std::ranges::none_of(seen.hanging, mayWrite)
-        && std::ranges::none_of(seen.servers, hasMore);
+        && std::ranges::none_of(m_world.hosts, isBeingPromoted) && !seen.servers.at(candidate).link.lacksRest
+        && std::ranges::none_of(seen.hanging, mayWrite) && std::ranges::none_of(seen.servers, hasMore);
 }
 
 /// Gives up if the candidate lacks something that a reachable server has, or if any server may take writes.
@@ -115,7 +115,8 @@ void MemoryLife::promoteBySql(const QString &candidate)
              .ok())
         return;
     for (const auto &[host, other] : look().servers) {
-        if (host != candidate && other.link.source.host != candidate && other.isFar == server.isFar && !lacksOwnWrites(other, server))
+        if (host != candidate && other.link.source.host != candidate && other.isFar == server.isFar
+            && !lacksOwnWrites(other, server))
             attachBySql(host, candidate);
     }
 }
@@ -141,7 +142,8 @@ QString MemoryLife::endOutageBySql(const QString & /*dba*/, const QString &secon
 QString MemoryLife::switchBySql(const QString &server, const QString & /*other*/)
 {
     const QString master = look().master;
-    if (master.isEmpty() || !runSql(master, u"SET SESSION lock_wait_timeout = 5; SET GLOBAL read_only = ON"_s))
+    if (master.isEmpty() || !look().hanging.isEmpty()
+        || !runSql(master, u"SET SESSION lock_wait_timeout = 5; SET GLOBAL read_only = ON"_s))
         return {};
     promoteBySql(server);
     if (look().writers.isEmpty())
@@ -208,6 +210,10 @@ QString MemoryLife::restoreServer(const QString &server, const QString & /*other
 /// The replica is switched off and forgotten. A later step may start it again.
 QString MemoryLife::retire(const QString &server, const QString & /*other*/)
 {
+    for (const auto &[host, other] : look().servers) {
+        if (other.link.source.host == server)
+            m_stopped << host;
+    }
     (void)runSql(server, u"STOP REPLICA"_s);
     (void)kill(server, {});
     return forget(server, {});

@@ -29,6 +29,11 @@ void MemoryLife::after(Duration time, const std::function<void()> &end)
 /// Baton is about to send a request that changes that server, or to read its response.
 void MemoryLife::reachMoment(const QString &host, const QString &request, bool isSent)
 {
+    const bool promotes = request.contains(u"read_only = OFF");
+    if (promotes)
+        m_aboutToPromote = isSent ? QString() : host;
+    if (promotes || request.contains(u"'//"))
+        m_candidates << host;
     for (const Moment &kind : m_atMoments.isEmpty() || !m_world.hosts.contains(host) ? QList<Moment>() : moments()) {
         if (!request.contains(kind.statement))
             continue;
@@ -88,6 +93,10 @@ QString MemoryLife::cutPowerOfSite(const QString &server, const QString &seconds
 {
     (void)cutPower(server, seconds);
     (void)cutPower(u"baton"_s, seconds);
+    // Baton does not sync what it has observed, so it may not know that this one was replicating again.
+    if (const MemoryServer one = m_world.servers.state(server);
+        one.link.isDamaged && one.restarts > 0 && m_world.clock.now() < one.started + 30s)
+        m_stopped << server;
     const auto separate = [this, server](bool is) {
         for (const QString &host : m_world.hosts)
             m_world.servers.with(host, [&](MemoryServer &one) { one.isFar = is && host != server; });

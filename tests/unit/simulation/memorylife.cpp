@@ -330,6 +330,9 @@ QString MemoryLife::hang(const QString &server, const QString &)
 
 QString MemoryLife::goOn(const QString &server, const QString &)
 {
+    // The guarantee assumes that Baton has had time to stop a replica that has returned below an old master.
+    if (hasPolicy() && server != m_lastMaster)
+        VirtualTime::pass(2s);
     m_world.servers.with(server, [](MemoryServer &one) { one.hangs = !one.hasPower; });
     return {};
 }

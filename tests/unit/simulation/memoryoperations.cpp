@@ -171,8 +171,11 @@ void MemoryLife::settleMaster()
             (void)marking().submitMasters(kOperator, {cluster});
     }
     // Without a policy, another server may start writable beside theirs. Baton reports that split brain.
-    const auto isSplitBrain = [](const ClusterProblem &one) { return one.what.code == u"split-brain"; };
-    for (const QString &host : hasPolicy() || !seen.writers.contains(m_rules.promotedBySql) ? QStringList() : seen.writers) {
+    const auto isSplitBrain = [](const ClusterProblem &one) {
+        return one.what.code == u"split-brain" || one.what.code == u"old-master-writable";
+    };
+    for (const QString &host :
+         hasPolicy() || !seen.writers.contains(m_rules.promotedBySql) ? QStringList() : seen.writers) {
         if (host != m_rules.promotedBySql && std::ranges::any_of(problemsOfCluster(), isSplitBrain))
             (void)change(u"set-read-only"_s, host);
     }

@@ -145,6 +145,8 @@ void MemoryLife::settle()
     const Seen seen = look();
     m_outside << m_lastMaster;
     m_outside.remove(seen.master);
+    m_candidates.remove(seen.master);
+    m_aboutToPromote.clear();
     m_lastMaster = seen.master;
     m_replicating = seen.followers() << seen.master;
     m_replicating.removeOne(m_drained);
@@ -161,6 +163,7 @@ void MemoryLife::settle()
             m_outside.remove(host);
             m_leftBehind.remove(host);
             m_stopped.remove(host);
+            m_candidates.remove(host);
         }
         // Its position no longer tells of them once it has written as a master.
         if (server.isMariaDb())
@@ -200,7 +203,8 @@ QStringList MemoryLife::complaints()
     QStringList wrong;
     if (const GtidSet missing = m_acknowledged.subtracted(master.executed); !missing.isEmpty())
         wrong << u"acknowledged transactions are missing on the master %1: %2"_s.arg(seen.master, missing.toString());
-    if (master.link.exists() && !hasBlockers())
+    const bool wasDetachedLate = master.link.source.isDetached() && master.ranUnseenAt != kNever;
+    if (master.link.exists() && !hasBlockers() && !(wasDetachedLate && seen.master == m_rules.promotedBySql))
         wrong << u"the master %1 still has the source %2"_s.arg(seen.master, master.link.source.host);
     for (const auto &[host, server] : seen.servers) {
         if (host != seen.master)
@@ -277,7 +281,10 @@ QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
     // Baton compares a replica with its source, so it cannot tell while that is away.
     const bool canTell = !(seen.away + seen.hanging).contains(server.link.source.host)
         || !(said.contains(u"FailingToConnect"_s) || said.contains(u"lost-in-recovery"_s));
-    if (!alone.isEmpty() && canTell && !isReported(host, alone))
+    // A MariaDB source refuses such a replica, and that error is all that Baton reports.
+    const bool isRefused =
+        server.isMariaDb() && problemsAbout(host).contains(u"error 1236"_s) && !m_rules.promotedBySql.isEmpty();
+    if (!alone.isEmpty() && canTell && !isRefused && !isReported(host, alone))
         wrong << u"%1 are on %2 and not on its master %3, and Baton does not report; it says: %4"_s.arg(
             alone.toString(), host, seen.master, said + problemsAbout(host));
     if (seen.follows(host)) {
@@ -305,9 +312,14 @@ bool MemoryLife::mayStandAside(QString host, const Seen &seen) const
     const QString ofItsServerId = server.uuid.left(8); // a copy keeps that part
     if (seen.servers.at(seen.master).executed.subtracted(server.executed).toString().contains(ofItsServerId + u'-'))
         return true;
+    // A person has to rejoin a candidate that the DBA has passed over, or without a policy one whose positions prove nothing.
+    if (m_candidates.contains(host) && server.link.exists()
+        && (server.link.source.isDetached() ? !m_rules.promotedBySql.isEmpty() : server.isMariaDb() && !hasPolicy()))
+        return true;
     for (size_t steps = 0; steps <= seen.servers.size(); ++steps) {
         // A switchover cannot attach the old master to a new one that has just failed.
-        const bool isOutside = m_outside.contains(host) || (host == m_lastMaster && m_hasLastingFault);
+        const bool isOutside =
+            m_outside.contains(host) || host == m_rules.promotedBySql || (host == m_lastMaster && m_hasLastingFault);
         if ((m_stopped.contains(host) && seen.servers.contains(host))
             || ((!m_policy.rejoinOldMaster || m_leftBehind.contains(host)) && isOutside))
             return true;
