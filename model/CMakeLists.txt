@@ -86,7 +86,6 @@ baton_add_library(baton_model
     durability/lastcommit.cpp
     durability/masterchange.cpp
     durability/pendingrepair.cpp
-    durability/protection.cpp
     durability/runningplans.cpp
     durability/serverrecord.cpp
     durability/upkeep.cpp
@@ -101,6 +100,7 @@ baton_add_library(baton_model
     jobs/job.cpp
     jobs/jobplanning.cpp
     jobs/jobsteps.cpp
+    readiness/protection.cpp
     readiness/readiness.cpp
     readiness/serverproblems.cpp
     topology/readonlyrights.cpp

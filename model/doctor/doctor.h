@@ -6,7 +6,7 @@
 #include "model/doctor/check.h"
 #include "model/doctor/cure.h"
 #include "model/doctor/serverconfig.h"
-#include "model/durability/protection.h"
+#include "model/readiness/protection.h"
 #include "model/readiness/serverproblems.h"
 #include "model/topology/fleet.h"
 #include "model/topology/policy.h"

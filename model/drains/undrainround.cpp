@@ -5,8 +5,8 @@
 #include "model/assessment/problemrules.h"
 #include "model/drains/draintags.h"
 #include "model/durability/eligibility.h"
-#include "model/durability/protection.h"
 #include "model/publishing/readers.h"
+#include "model/readiness/protection.h"
 #include "model/topology/drainedservers.h"
 #include "model/topology/fleetquestions.h"
 

@@ -4,8 +4,8 @@
 
 #include "model/analysis/gate.h"
 #include "model/doctor/check.h"
-#include "model/durability/protection.h"
 #include "model/planning/recovery.h"
+#include "model/readiness/protection.h"
 #include "model/readiness/serverproblems.h"
 #include "model/topology/fleet.h"
 #include "model/topology/policy.h"

@@ -3,7 +3,7 @@
 #include "server/client/clientprinters.h"
 
 #include "model/doctor/check.h"
-#include "model/durability/protection.h"
+#include "model/readiness/protection.h"
 #include "model/text/printable.h"
 #include "model/topology/instance.h"
 

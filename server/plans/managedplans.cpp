@@ -3,6 +3,7 @@
 //
 // How a runner keeps the records of the cluster, and of its masters under a durability policy.
 #include "model/planning/changes/rebuilding.h"
+#include "model/planning/repair/leftovers.h"
 #include "server/core/log.h"
 #include "server/plans/clusterrecords.h"
 #include "server/plans/planrunner.h"
@@ -74,6 +75,20 @@ StepOutcome PlanRunner::mayMakeWritable(const InstanceKey &server)
     if (confirmed.ok())
         return {Done{}, {}};
     return {Error{ErrorCode::Refused, confirmed.error().message}, confirmed.error().message};
+}
+
+/// If a switchover has stalled, somebody may have ended the outage on the old master. Asking it always would lengthen every outage.
+QList<Peer> PlanRunner::peersFor(const Step &step) const
+{
+    constexpr Duration kStalled = 500ms;
+    const Plan &plan = m_result.plan;
+    const auto isLongAgo = [&](const StepRecord &one) {
+        return changesReadOnly(one.step.kind) && one.step.target == plan.oldMaster
+            && m_records.clock.wall() - one.ended > kStalled;
+    };
+    const bool hasStalled =
+        step.kind == StepKind::SetWriteable && plan.isSwitch() && std::ranges::any_of(m_done, isLongAgo);
+    return hasStalled ? plan.peers + QList{Peer{plan.oldMaster}} : plan.peers;
 }
 
 /// Comes first in a rollback. Otherwise both servers could have the record of a master.

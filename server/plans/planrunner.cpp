@@ -409,7 +409,7 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
             promotionPointIn(m_former + m_done, m_result.plan.successor),
             [this](const QString &host) { return m_records.plans.virtualNameOf(host); },
             !m_result.plan.isChange() || m_result.plan.isSwitch(),
-            m_result.plan.peers};
+            peersFor(step)};
         options.endsAtLogin = overlapsPromotion(step);
         if (!m_result.plan.managedMasters.isEmpty()) {
             options.guard = [records = durability(), plan = m_result.plan, step,

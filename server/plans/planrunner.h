@@ -158,6 +158,7 @@ private:
     Status recordPromotion();
     bool withdrawMasterChange(const QList<StepRecord> &done);
     Status notePredecessor();
+    QList<Peer> peersFor(const Step &step) const;
     bool isMasterAsPlanned();
     StepOutcome mayMakeWritable(const InstanceKey &server);
     bool undoOnServer(StepRecord &record, StepState was);

@@ -3,11 +3,11 @@
 #include "server/background/repair/durabilitykeeper.h"
 
 #include "model/durability/eligibility.h"
-#include "model/durability/protection.h"
 #include "model/gtid/transactions.h"
 #include "model/membership/currentmaster.h"
 #include "model/membership/memberidentity.h"
 #include "model/planning/claims.h"
+#include "model/readiness/protection.h"
 #include "server/background/repair/durabilityservers.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"

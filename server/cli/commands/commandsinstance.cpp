@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/durability/protection.h"
+#include "model/readiness/protection.h"
 #include "model/topology/fleetquestions.h"
 #include "model/topology/topologytext.h"
 #include "server/cli/commands/climarks.h"

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/api/wholecommands.h"
-#include "model/durability/protection.h"
 #include "model/json/jsontext.h"
+#include "model/readiness/protection.h"
 #include "model/text/printable.h"
 #include "server/cli/verbs/service.h"
 #include "server/core/clock.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/durability/protection.h"
+#include "model/readiness/protection.h"
 #include "server/store/sql/database.h"
 
 #include <QHash>

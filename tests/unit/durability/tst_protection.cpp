@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/durability/eligibility.h"
-#include "model/durability/protection.h"
 #include "model/planning/claims.h"
 #include "model/planning/failover/losschecks.h"
+#include "model/readiness/protection.h"
 #include "model/topology/drainedservers.h"
 #include "model/topology/skippedtransactions.h"
 #include "tests/support/testmain.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/durability/protection.h"
 #include "model/durability/serverrecord.h"
+#include "model/readiness/protection.h"
 #include "server/core/log.h"
 #include "tests/support/memoryservice.h"
 

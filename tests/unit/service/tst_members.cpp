@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/assessment/assess.h"
 #include "model/assessment/explaining.h"
-#include "model/durability/protection.h"
+#include "model/readiness/protection.h"
 #include "server/core/log.h"
 #include "server/store/tables/serverrecordtable.h"
 #include "server/usecases/explain/analysing.h"
