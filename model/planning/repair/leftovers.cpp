@@ -54,6 +54,8 @@ bool stopsReplica(const Plan &plan)
 bool isNeverRestored(const Plan &plan)
 {
     const QString &command = plan.order.command;
+    if (command == u"enable-semi-sync-master" && plan.order.orderer == Orderer::Baton)
+        return true; // SemiSyncKeeper tries again, and would take a rollback for a person's decision
     return command == kCloseCommand || command == u"fence" || command == kRejoinCommand || command == kRebuildCommand;
 }
 
@@ -191,6 +193,8 @@ void addUnfinishedSteps(Repairs &repairs, const PlanEnd &end)
             // Under a policy, the recovery of a read-only master does that.
             if (step.kind == StepKind::SetWriteable && step.target == plan.successor && plan.masterChange.isEmpty())
                 repairs[step.target].isWritable = true;
+            else if (step.kind == StepKind::ChangeSemiSync && step.text == u"master off" && plan.masterChange.isEmpty())
+                repairs[step.target].semiSyncMaster = false; // its SQL thread would wait for acknowledgements
             else if (step.kind == StepKind::ResetReplication && step.target == plan.successor)
                 add(step.target, {}, Threads::None);
             else if (givesSource(step.kind) && step.other == plan.successor)

@@ -330,9 +330,13 @@ QString MemoryLife::hang(const QString &server, const QString &)
 
 QString MemoryLife::goOn(const QString &server, const QString &)
 {
-    // The guarantee assumes that Baton has had time to stop a replica that has returned below an old master.
-    if (hasPolicy() && server != m_lastMaster)
-        VirtualTime::pass(2s);
+    // The guarantee assumes that Baton is there to stop a replica that has returned below an old master.
+    const auto hasReturned = [&server](const auto &one) {
+        return one.second.link.source.host == server && one.second.link.receiver != MemoryServer::Thread::Stopped;
+    };
+    if (hasPolicy() && server != m_lastMaster && !m_atMoments.isEmpty()
+        && std::ranges::any_of(look().servers, hasReturned))
+        return kill(server, {});
     m_world.servers.with(server, [](MemoryServer &one) { one.hangs = !one.hasPower; });
     return {};
 }
