@@ -144,7 +144,10 @@ ClusterRecord withPromotion(ClusterRecord record, const QString &uid, const Inst
         return record;
     if (record.plan != uid)
         record.formerMasterEpoch = record.masterEpoch;
+    // A candidate that this plan has given up still has its source, which must not look like a source that has gained a replica.
+    const InstanceKey source = record.plan == uid ? record.members.value(old).source : InstanceKey();
     record = withMaster(std::move(record), successor, now);
+    record.members[old].source = source;
     record.plan = uid;
     if (isOldMasterReadOnly) {
         record.members[old].readOnlyAt = now;
