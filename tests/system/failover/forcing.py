@@ -139,8 +139,11 @@ class KilledOnTheWay(Switcher):
                 if not servers.writeable(replica):
                     self.move("force-master-takeover", master.name, replica.name)
                 self.wait(lambda replica=replica: servers.writeable(replica), 10, "it accepts writes")
+                logged = len(self.baton.log_text())
                 self.sb.fault(master.name, "start")
-                self.wait(lambda master=master: not servers.writeable(master), 20, "the old master is read-only")
+                # The fence also ends open transactions, such as that of a CHANGE MASTER.
+                self.wait(lambda logged=logged: "is back" in self.baton.log_text()[logged:], 20, "the fence of the old master is complete")
+                self.assertFalse(servers.writeable(master))
                 servers.below_again(master, replica)
                 self.wait(lambda: servers.one_master(self.sb.nodes), 20, "there is one master, and everybody follows it")
                 self.baton.wait_discovered(replica.name, self.nodes)

@@ -125,8 +125,9 @@ QStringList MemorySite::openAlerts() const
         const QString type = event[u"type"].toString();
         if (!type.startsWith(u"alert."))
             continue;
-        const QString subject =
-            type == u"alert.brake" ? QString() : event[u"data"][u"server"].toString(event[u"node"].toString());
+        const bool isOfFleet =
+            type == u"alert.brake" || type == u"alert.route" || type == u"alert.drain"; // any leader resolves it
+        const QString subject = isOfFleet ? QString() : event[u"data"][u"server"].toString(event[u"node"].toString());
         const QString alert = u"%1 %2"_s.arg(type, subject.section(u':', 0, 0)).trimmed();
         open.removeAll(alert);
         if (event[u"data"][u"status"] == u"firing"_s)

@@ -312,6 +312,10 @@ bool MemoryLife::mayStandAside(QString host, const Seen &seen) const
     const QString ofItsServerId = server.uuid.left(8); // a copy keeps that part
     if (seen.servers.at(seen.master).executed.subtracted(server.executed).toString().contains(ofItsServerId + u'-'))
         return true;
+    // A late request has stopped it after the DBA had repointed it.
+    if (m_attachedBySql.contains(host) && server.ranUnseenAt > m_attachedBySql.value(host)
+        && server.link.source.host == m_rules.promotedBySql)
+        return true;
     // A person has to rejoin a candidate that the DBA has passed over, or without a policy one whose positions prove nothing.
     if (m_candidates.contains(host) && server.link.exists()
         && (server.link.source.isDetached() ? !m_rules.promotedBySql.isEmpty() : server.isMariaDb() && !hasPolicy()))
