@@ -69,8 +69,7 @@ StepOutcome takeBackSemiSyncPart(ServerJob &job, const Undoing &undoing)
     const QJsonValue was = undoing.prior.value(isMaster ? u"semiSyncMaster" : u"semiSyncReplica");
     const bool is = isMaster ? job.instance.semiSync.masterEnabled : job.instance.semiSync.replicaEnabled;
     if (was.isBool() && was.toBool() != is) {
-        const StepOutcome changed =
-            changeSemiSync(job, part + QStringLiteral(" %1").arg(was.toBool() ? u"on" : u"off"));
+        StepOutcome changed = changeSemiSync(job, part + QStringLiteral(" %1").arg(was.toBool() ? u"on" : u"off"));
         if (!changed.status.ok())
             return changed;
     }
@@ -83,7 +82,7 @@ StepOutcome takeBackDetaching(ServerJob &job, const Undoing &undoing)
     const Replication &link = job.instance.replication;
     if (!link.master.isDetached())
         return resumeThreads(job, undoing.prior);
-    const StepOutcome reattached = reattachMasterHost(job, undoing.clock, {undoing.clock.now() + 1s});
+    StepOutcome reattached = reattachMasterHost(job, undoing.clock, {undoing.clock.now() + 1s});
     if (reattached.status.ok() || !job.look().ok() || link.master.isDetached() || link.ioThread == ThreadState::Stopped
         || isWordOfMaster(link.lastIoErrno))
         return reattached;
