@@ -17,16 +17,20 @@ static QList<ServerPtr> replicasUsing(GtidUse use, const Cluster &cluster, const
     return replicas;
 }
 
+static bool hasReadMost(const Server &replica, const QList<ServerPtr> &others)
+{
+    return std::ranges::all_of(others, [&replica](const ServerPtr &other) {
+        return other->instance.replication.read < replica.instance.replication.read;
+    });
+}
+
 QList<ServerPtr> replicasToCount(const Cluster &cluster, const InstanceKey &master)
 {
     const QList<ServerPtr> byGtid = replicasUsing(GtidUse::MariaDb, cluster, master);
     QList<ServerPtr> replicas = byGtid.isEmpty() ? byGtid : replicasUsing(GtidUse::None, cluster, master);
     replicas.removeIf([&byGtid](const ServerPtr &replica) {
         const Replication &link = replica->instance.replication;
-        const bool hasMore = std::all_of(byGtid.cbegin(), byGtid.cend(), [&link](const ServerPtr &other) {
-            return other->instance.replication.read < link.read;
-        });
-        return !hasMore || link.sqlDelay > 0 || link.sqlThread != ThreadState::Running;
+        return !hasReadMost(*replica, byGtid) || link.sqlDelay > 0 || link.sqlThread != ThreadState::Running;
     });
     return replicas;
 }
@@ -34,10 +38,10 @@ QList<ServerPtr> replicasToCount(const Cluster &cluster, const InstanceKey &mast
 Cluster withCountedReplicas(const Cluster &cluster, const InstanceKey &master)
 {
     Cluster counted = cluster;
-    const bool isMixed = !replicasUsing(GtidUse::MariaDb, cluster, master).isEmpty();
-    for (const ServerPtr &replica : isMixed ? replicasUsing(GtidUse::None, cluster, master) : QList<ServerPtr>()) {
+    const QList<ServerPtr> others = replicasUsing(GtidUse::MariaDb, cluster, master);
+    for (const ServerPtr &replica : others.isEmpty() ? others : replicasUsing(GtidUse::None, cluster, master)) {
         const Replication &link = replica->instance.replication;
-        if (link.ioThread == ThreadState::Running || link.read != link.executed)
+        if (link.ioThread == ThreadState::Running || (link.read != link.executed && hasReadMost(*replica, others)))
             continue;
         Server byGtid = *replica;
         byGtid.instance.replication.gtidUse = GtidUse::MariaDb;

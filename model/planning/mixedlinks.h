@@ -13,8 +13,8 @@ namespace baton {
 /// compared. Not those that are delayed or stopped.
 QList<ServerPtr> replicasToCount(const Cluster &cluster, const InstanceKey &master);
 
-/// The cluster in which they count as if they used GTID, once they have applied everything and receive nothing more. Where no replica uses
-/// GTID, it is as it was.
+/// The cluster in which a replica that uses coordinates and receives nothing more counts as if it used GTID. That needs an empty relay log,
+/// or a replica with GTID that has received as much. Where no replica uses GTID, the cluster is as it was.
 Cluster withCountedReplicas(const Cluster &cluster, const InstanceKey &master);
 
 } // namespace baton

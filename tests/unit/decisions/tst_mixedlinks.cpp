@@ -53,6 +53,23 @@ private Q_SLOTS:
                  qPrintable(stagesOf(*plan).join(u'\n')));
     }
 
+    void oneThatIsBehindFetchesTheRest()
+    {
+        FleetBuilder fleet;
+        setUp(fleet, false);
+        fleet.find(c).threads(ThreadState::Stopped, ThreadState::Running);
+        for (const QString &name : {a, b}) {
+            Server &server = fleet.find(name).mariaDb(u"0-1-107"_s, u"0-1-107"_s).server();
+            server.instance.replication.read = server.instance.replication.executed = {u"bin.000001"_s, 2400};
+            server.marks.promotionRule = PromotionRule::MustNot;
+        }
+        const Result<Plan> plan = planned(fleet);
+        QVERIFY2(plan.ok(), plan.ok() ? "" : qPrintable(plan.error().message));
+        const QString stages = stagesOf(*plan).join(u'\n');
+        QCOMPARE(plan->knownLoss, 0);
+        QVERIFY2(stages.contains(u"drain c") && stages.contains(u"fetch c -> a"), qPrintable(stages));
+    }
+
     /// A delay is kept, and a stopped applier stays so.
     void othersAreNotWaitedFor()
     {
