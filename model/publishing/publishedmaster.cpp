@@ -93,6 +93,13 @@ bool WriterClaims::isWriter(const InstanceKey &key) const
         && std::ranges::any_of(m_fleet.replicasOf(server->key()), follows);
 }
 
+bool WriterClaims::isOutdated(const PublishedMaster &entry) const
+{
+    const ClusterPtr tree = m_fleet.clusterOf(entry.master);
+    return tree && tree->record && isFormerMaster(*tree->record, entry.master)
+        && entry.generation < nextGeneration(0, tree->record->changed);
+}
+
 WriterClaims::Verdict WriterClaims::judge(const Cluster &cluster, const InstanceKey &published, Mono since) const
 {
     QList<ServerPtr> writers = cluster.servers;

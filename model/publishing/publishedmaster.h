@@ -60,6 +60,9 @@ public:
     /// Whether the server is at the top of its cluster, takes writes, and was not replaced by another one.
     bool isWriter(const InstanceKey &key) const;
 
+    /// Whether the entry was decided in an earlier epoch of its cluster, whose master has been replaced since.
+    bool isOutdated(const PublishedMaster &entry) const;
+
     struct Verdict {
         InstanceKey writer{}; ///< the name is to lead there; invalid: it stays as it is
         QString doubt{};      ///< why it stays although another server takes writes; empty otherwise

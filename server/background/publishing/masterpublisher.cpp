@@ -287,6 +287,9 @@ void MasterPublisher::followFleet(const FleetSnapshot &fleet, Wall decided)
         if (!failed || isPublished(entry.failed)
             || (failed->observation.valid() && failed->instance.readOnly && failed->instance.isReplicating()))
             entry.failed = {};
+        // A running plan records its candidate before the promotion, and sees to the entry itself.
+        const auto replacesIt = [&entry](const Replacement &one) { return one.oldMaster == entry.value.master; };
+        entry.isOutdated = claims.isOutdated(entry.value) && std::ranges::none_of(m_replacements, replacesIt);
         entry.isConfirmed = master && (entry.isConfirmed || writes);
         if (writes && entry.withdrawnUntil && master->observation.lastComplete >= *entry.withdrawnUntil)
             entry.withdrawnUntil.reset();
@@ -380,7 +383,9 @@ void MasterPublisher::deliver()
                                           [](const auto &one) { return one->spec().needsProxyEntries(); });
     WantedMasters wanted{m_prefix, {}}, withdrawing{m_prefix, {}};
     for (const Entry &entry : std::as_const(m_entries)) {
-        if (entry.isConfirmed)
+        if (entry.isOutdated && !entry.withdrawnUntil)
+            continue;
+        if (entry.isConfirmed && !entry.isOutdated)
             wanted.entries.insert(entry.value.name, withReaders(entry));
         if (anyWithdraws && (entry.isConfirmed || entry.withdrawnUntil || entry.isRestored))
             withdrawing.entries.insert(entry.value.name, forProxies(entry, *fleet));

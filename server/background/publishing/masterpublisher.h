@@ -86,7 +86,8 @@ private:
             false; ///< a failover was rolled back: proxies get the master back, even if it is not confirmed
         InstanceKey predecessor{}; ///< the master before, which proxies may still have
         bool isHeld = false;
-        InstanceKey failed{}; ///< the predecessor in a failover, until the fleet shows what has become of it
+        InstanceKey failed{};    ///< the predecessor in a failover, until the fleet shows what has become of it
+        bool isOutdated = false; ///< see WriterClaims::isOutdated(). It changes no route, but may be withdrawn
     };
     struct ProxiedEntry {
         std::shared_ptr<DestinationSync> destination;

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/membership/clusterrecord.h"
 #include "server/background/publishing/masterpublisher.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "tests/support/fleetbuilder.h"
@@ -152,6 +153,26 @@ private Q_SLOTS:
         node.tick(100);
         node.publisher.stop();
         QCOMPARE(site.store.written().size(), 6);
+    }
+
+    /// Somebody has promoted `c`, and the routes do not follow. With another prefix, the store lacks the entry.
+    void anEntryOfAnEarlierEpochChangesNoRoute()
+    {
+        for (const bool isReplaced : {false, true}) {
+            Site site;
+            Node node{site};
+            node.tick(5);
+            Cluster cluster = *site.fleet->clusters.cbegin().value();
+            const ClusterRecord record{.master = keyOf(u"a"_s)};
+            cluster.record = std::make_shared<const ClusterRecord>(
+                isReplaced ? withMaster(record, keyOf(u"c"_s), site.clock.wall()) : record);
+            site.fleet = std::make_shared<const FleetSnapshot>(snapshotOf(cluster));
+            node.tick();
+            node.publisher.reconfigure({{}, u"n/"_s});
+            node.tick();
+            node.publisher.stop();
+            QCOMPARE(site.store.value(u"n/main"_s), isReplaced ? QString() : u"a:3306"_s);
+        }
     }
 
     void aPromotionNeedsNeitherTheFleetNorTheBackend()
