@@ -44,7 +44,8 @@ PlanRunner::Next PlanRunner::keepCandidate()
 /// Nothing if the plan has to end.
 std::optional<PlanRunner::Next> PlanRunner::settleDoubt(int index, const Ended &promotion)
 {
-    const bool mayHaveHappened = index != m_passedAt || !didNothing(promotion);
+    const bool isResumed = index != m_passedAt;
+    const bool mayHaveHappened = isResumed || !didNothing(promotion);
     if (!m_result.plan.masterChange.isEmpty())
         return mayHaveHappened ? std::optional(keepCandidate()) : std::nullopt;
     if (promotion.status.error().code == ErrorCode::Refused)
@@ -53,7 +54,8 @@ std::optional<PlanRunner::Next> PlanRunner::settleDoubt(int index, const Ended &
         return mayHaveHappened ? std::optional(keepCandidate()) : std::nullopt;
     m_lessons.unable.insert(m_result.plan.successor, promotion.record.outcome);
     Result<Plan> again = m_delegate.planAgain(m_lessons);
-    if (mayHaveHappened && !again.ok() && again.error().reason.code == u"no-candidate" && m_delegate.stillStands().ok())
+    const bool hasNoOther = !again.ok() && (isResumed || again.error().reason.code == u"no-candidate");
+    if (mayHaveHappened && hasNoOther && m_delegate.stillStands().ok())
         return keepCandidate();
     if (!m_delegate.keepsClosed(m_result.plan.successor))
         return std::nullopt;
