@@ -26,7 +26,7 @@ Status PlanRunner::recordPromotion()
 /// For a plan that has failed without a rollback of the record. The adoption that follows takes the alias from the old master.
 Status PlanRunner::notePredecessor()
 {
-    const StoredCluster stored = m_records.plans.clusterRecord(m_result.plan.clusterId).valueOr({});
+    BATON_TRY(stored, m_records.plans.clusterRecord(m_result.plan.clusterId));
     if (!stored.record || stored.record->plan != m_uid)
         return Done{};
     ClusterRecord record = *stored.record;
@@ -80,11 +80,11 @@ StepOutcome PlanRunner::mayMakeWritable(const InstanceKey &server)
 /// If a switchover has stalled, somebody may have ended the outage on the old master. Asking it always would lengthen every outage.
 QList<Peer> PlanRunner::peersFor(const Step &step) const
 {
-    constexpr Duration kStalled = 500ms;
+    constexpr int kUsualRoundTrips = 20;
     const Plan &plan = m_result.plan;
     const auto isLongAgo = [&](const StepRecord &one) {
         return changesReadOnly(one.step.kind) && one.step.target == plan.oldMaster
-            && m_records.clock.wall() - one.ended > kStalled;
+            && m_records.clock.wall() - one.ended > 500ms + kUsualRoundTrips * m_jobs.roundTripTo(step.target);
     };
     const bool hasStalled =
         step.kind == StepKind::SetWriteable && plan.isSwitch() && std::ranges::any_of(m_done, isLongAgo);
