@@ -21,6 +21,11 @@ bool takesWrites(const Server &server)
     return (contact == Contact::Answered || contact == Contact::Alive) && !server.instance.readOnly;
 }
 
+Wall startOf(const Server &server)
+{
+    return server.observation.lastSeenWall - std::chrono::seconds(server.instance.uptimeSeconds);
+}
+
 bool isConnectedOrTrying(const Server &replica)
 {
     return replica.observation.valid() && replica.instance.replication.master.isValid()
@@ -113,7 +118,7 @@ private:
         return server.observation.lastSeenWall - server.observation.latency > m_record.changed;
     }
 
-    /// A plan has not reset the source of its new master, which has started its threads again at a restart.
+    /// A plan has not reset the source of its new master. The old one is read-only, or may be writable only because it has restarted.
     bool awaitsReset(const Server &server) const
     {
         if (server.key() != m_record.master)
@@ -122,8 +127,12 @@ private:
             repair && repair->source == InstanceKey())
             return true;
         const ServerPtr source = m_byKey.value(server.instance.replication.master);
-        return !m_record.plan.isEmpty() && source && source->key() == m_record.members.value(server.key()).source
-            && source->observation.valid() && source->instance.readOnly && !hasMoreOfHistory(*source, m_master, true);
+        if (m_record.plan.isEmpty() || !source || source->key() != m_record.members.value(server.key()).source
+            || !source->observation.valid())
+            return false;
+        if (source->instance.readOnly)
+            return !hasMoreOfHistory(*source, m_master, true);
+        return takesWrites(server) && startOf(server) < m_record.changed && startOf(*source) > m_record.changed;
     }
 
     /// Somebody has made the master a replica of a server that has not responded since. That one's last response makes them look like
@@ -204,8 +213,7 @@ private:
             return false;
         if (member.standing == MemberStanding::Replica)
             return !member.wasWritable || !instance.replication.master.isDetached();
-        const Wall started = server.observation.lastSeenWall - std::chrono::seconds(instance.uptimeSeconds);
-        return started < member.readOnlyAt || (member.wasWritable && isSplitBrain(server, m_master));
+        return startOf(server) < member.readOnlyAt || (member.wasWritable && isSplitBrain(server, m_master));
     }
 
     /// The server at the top, if somebody has made the master a replica.

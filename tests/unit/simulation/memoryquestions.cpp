@@ -203,8 +203,8 @@ QStringList MemoryLife::complaints()
     QStringList wrong;
     if (const GtidSet missing = m_acknowledged.subtracted(master.executed); !missing.isEmpty())
         wrong << u"acknowledged transactions are missing on the master %1: %2"_s.arg(seen.master, missing.toString());
-    const bool wasDetachedLate = master.link.source.isDetached() && master.ranUnseenAt != kNever;
-    if (master.link.exists() && !hasBlockers() && !(wasDetachedLate && seen.master == m_rules.promotedBySql))
+    const bool wasDetachedLate = master.link.source.isDetached() && seen.master == m_rules.promotedBySql;
+    if (master.link.exists() && !hasBlockers() && !wasDetachedLate)
         wrong << u"the master %1 still has the source %2"_s.arg(seen.master, master.link.source.host);
     for (const auto &[host, server] : seen.servers) {
         if (host != seen.master)
@@ -259,13 +259,7 @@ QStringList MemoryLife::commitsWait(const Seen &seen)
         u"select count(*) > 0 from topology_recovery_steps where message like 'semi-sync stays off on %1:3306%'"_s;
     if (m_service->store.value(records.arg(seen.master)) == u"1")
         return {};
-    QStringList notes;
-    for (const QString &host : m_world.hosts) {
-        const auto note = KeyValueTable(m_service->store.db()).value(u"%1%2:3306"_s.arg(kSemiSyncUnder, host));
-        notes << u"%1 %2"_s.arg(host, note.valueOr(std::nullopt).value_or(u"-"_s));
-    }
-    return {u"%1 waits for no acknowledgements, as its predecessors did; noted: %2"_s.arg(seen.master,
-                                                                                          notes.join(u", "_s))};
+    return {u"%1 waits for no acknowledgements, as its predecessors did"_s.arg(seen.master)};
 }
 
 QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
