@@ -94,6 +94,7 @@ baton_add_library(baton_model
     membership/memberidentity.cpp
     membership/recordupdates.cpp
     membership/relatives.cpp
+    membership/semisyncuse.cpp
     analysis/admission.cpp
     readiness/clusterstatement.cpp
     analysis/isolation.cpp

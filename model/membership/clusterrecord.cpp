@@ -73,6 +73,20 @@ ClusterMember memberFrom(const QJsonObject &json, const InstanceKey &master)
     return member;
 }
 
+QJsonObject semiSyncJson(const SemiSyncUse &use)
+{
+    if (!use.isOn)
+        return {};
+    return {{u"on"_s, *use.isOn}, {u"since"_s, microsecondsOf(use.since)}, {u"epoch"_s, use.epoch}};
+}
+
+SemiSyncUse semiSyncFrom(const QJsonObject &json)
+{
+    if (json.isEmpty())
+        return {};
+    return {json[u"on"].toBool(), timeIn(json[u"since"]), json[u"epoch"].toInteger()};
+}
+
 } // namespace
 
 QJsonObject toJson(const ClusterRecord &record)
@@ -92,6 +106,7 @@ QJsonObject toJson(const ClusterRecord &record)
             {u"predecessor"_s, record.predecessor.isValid() ? record.predecessor.toString() : QString()},
             {u"adopted"_s, record.isAdopted},
             {u"hasTakenWrites"_s, record.hasTakenWrites},
+            {u"semiSync"_s, semiSyncJson(record.semiSync)},
             {u"gtidSources"_s, QJsonArray::fromStringList(record.gtidSources)},
             {u"members"_s, members}};
 }
@@ -110,6 +125,7 @@ ClusterRecord clusterRecordFrom(const QJsonObject &json)
                          .predecessor = keyIn(json[u"predecessor"].toString()),
                          .isAdopted = json[u"adopted"].toBool(),
                          .hasTakenWrites = json[u"hasTakenWrites"].toBool(),
+                         .semiSync = semiSyncFrom(json[u"semiSync"].toObject()),
                          .gtidSources = json[u"gtidSources"].toVariant().toStringList()};
     const QJsonObject members = json[u"members"].toObject();
     for (auto member = members.begin(); member != members.end(); ++member)

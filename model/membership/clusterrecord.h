@@ -37,6 +37,15 @@ struct ClusterMember {
     bool operator==(const ClusterMember &) const = default;
 };
 
+/// Whether the masters of a cluster without a policy wait for acknowledgements.
+struct SemiSyncUse {
+    std::optional<bool> isOn{}; ///< false if a person has switched it off; nothing if it was never seen on
+    Wall since{};               ///< when that was first seen in the master's present run
+    qint64 epoch = 0;           ///< in which it was seen
+
+    bool operator==(const SemiSyncUse &) const = default;
+};
+
 /// The JSON is a stored format.
 struct ClusterRecord {
     QString id{};
@@ -53,6 +62,7 @@ struct ClusterRecord {
     bool isAdopted = false;       ///< somebody has promoted `master` by SQL, and has not told Baton
     bool hasTakenWrites = false;  ///< false while `master` may only be the highest server that Baton has found so far
 
+    SemiSyncUse semiSync{};
     QStringList gtidSources{};                  ///< see gtidSourcesOf(); sorted
     QMap<InstanceKey, ClusterMember> members{}; ///< with the master
 

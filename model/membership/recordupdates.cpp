@@ -7,6 +7,7 @@
 #include "model/membership/currentmaster.h"
 #include "model/membership/memberidentity.h"
 #include "model/membership/relatives.h"
+#include "model/membership/semisyncuse.h"
 #include "model/topology/drainedservers.h"
 #include "model/topology/fedmasters.h"
 #include "model/topology/restoredservers.h"
@@ -212,6 +213,7 @@ private:
         const bool wasMaster = m_record.members.value(m_record.master).wasMaster;
         m_record = withMaster(m_record, root, m_now);
         m_record.hasTakenWrites = false;
+        m_record.semiSync = {};
         (m_record.members[m_master->key()] = newMember(*m_master)).wasMaster = wasMaster;
     }
 
@@ -293,6 +295,7 @@ private:
         if (m_master->observation.lastSeenWall < m_record.changed)
             return {};
         m_record.hasTakenWrites = true;
+        m_record.semiSync = semiSyncUseAfter(m_record, *m_master);
         takeHistory(m_record, *m_master);
         RecordUpdates parts;
         for (const ClusterPtr &tree : QList{m_tree} + m_otherTrees) {

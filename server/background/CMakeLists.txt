@@ -31,7 +31,6 @@ baton_add_library(baton_background
     publishing/recoverycount.cpp
     repair/recoverydispatcher.cpp
     repair/repairer.cpp
-    repair/semisynckeeper.cpp
     checks/silentreplicalog.cpp
     repair/sourcelistrepair.cpp
     housekeeping/tlsmemory.cpp

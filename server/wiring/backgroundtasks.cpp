@@ -128,7 +128,6 @@ QList<BackgroundTask> Services::backgroundTasks()
         {u"identities"_s, Backend, [this](bool leads) { identities.tick(leads && leadership.state().isRaft); }},
         {u"retention"_s, Backend, [this](bool) { retention.tick(); }},
         {u"repairs"_s, Lead, routine(admitted(repairer))},
-        {u"semi-sync"_s, Lead, routine(admitted(semiSync))},
         {u"durability"_s, Lead, admitted(durability)},
         {u"cluster records"_s, Lead, routine([this](bool) { keepClusters(); })},
         {u"server records"_s, Lead, routine(recordingFacts(*this))},

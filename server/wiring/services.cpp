@@ -229,26 +229,6 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                [this](const Notice &notice) { notifier.tell(notice); }},
               settings.of(changes, operationLink, tlsRequirements), settings.of(changes, &Settings::policy))
     , repairer(repairParts(self.host), settings.of(repairer, &Settings::policy))
-    , semiSync(
-          clock, [this] { return watch.fleet(); },
-          {[this](const QString &server) {
-               return KeyValueTable(database)
-                   .value(kSemiSyncUnder.toString() + server)
-                   .valueOr(std::nullopt)
-                   .value_or(QString());
-           },
-           [this, host = self.host](const QString &server, const QString &text) -> Status {
-               const Outcome noted = decisionLog.submit(
-                   decision::putKeyValues(host, clock.wall(), {{kSemiSyncUnder.toString() + server, text}}));
-               return noted.applied() ? Status(Done{}) : Status(Error{ErrorCode::Storage, noted.message, 0});
-           },
-           [this](const InstanceKey &master) { return plans.lastPromotionOf(master); },
-           [this](const InstanceKey &master) {
-               return changes
-                   .carryOut(automaticOrder(Orderer::Baton, QStringLiteral("enable-semi-sync-master"), master))
-                   .status;
-           }},
-          settings.of(semiSync, &Settings::policy))
     , durability({clock, serverWork, watch, plans, decisionLog, self.host,
                   [this] { return leadership.state().nodesWithoutRecords.isEmpty(); },
                   [this] { return leadership.state().agreeOnDurability; }, [this] { (void)backendSync.catchUp({}); }},
@@ -506,7 +486,6 @@ void Services::stop()
     drainRunner.stop();
     repairer.stop();
     sourceLists.stop();
-    semiSync.stop();
     durability.stop();
     isolationFence.stop();
     graphite.stop();

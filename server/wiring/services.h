@@ -30,7 +30,6 @@
 #include "server/background/repair/isolationfence.h"
 #include "server/background/repair/recoverydispatcher.h"
 #include "server/background/repair/repairer.h"
-#include "server/background/repair/semisynckeeper.h"
 #include "server/background/repair/sourcelistrepair.h"
 #include "server/background/taskscheduler.h"
 #include "server/background/watchedfleet.h"
@@ -145,7 +144,6 @@ struct Services final : public ConfigurationReload {
     Marking marking;
     TopologyChanges changes;
     Repairer repairer;
-    SemiSyncKeeper semiSync;
     DurabilityKeeper durability;
     ClusterKeeper clusterKeeper;
     IsolationFence isolationFence;

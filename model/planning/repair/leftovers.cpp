@@ -55,7 +55,7 @@ bool isNeverRestored(const Plan &plan)
 {
     const QString &command = plan.order.command;
     if (command == u"enable-semi-sync-master" && plan.order.orderer == Orderer::Baton)
-        return true; // SemiSyncKeeper tries again, and would take a rollback for a person's decision
+        return true; // it is tried again, and a rollback would look like a person's decision
     return command == kCloseCommand || command == u"fence" || command == kRejoinCommand || command == kRebuildCommand;
 }
 

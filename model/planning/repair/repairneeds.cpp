@@ -5,12 +5,14 @@
 #include "model/analysis/receivererror.h"
 #include "model/durability/serverrecord.h"
 #include "model/durability/upkeep.h"
+#include "model/membership/semisyncuse.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/claims.h"
 #include "model/planning/failover/restartingreplicas.h"
 #include "model/planning/failover/stragglers.h"
 #include "model/planning/repair/repairplan.h"
 #include "model/topology/drainedservers.h"
+#include "model/topology/fleetquestions.h"
 
 namespace baton {
 
@@ -56,6 +58,16 @@ bool hasPolicyInEffect(const FleetSnapshot &fleet, const Server &replica)
     const ServerPtr master = cluster ? cluster->master() : nullptr;
     const DurabilityRecord *record = master ? durabilityOf(*master) : nullptr;
     return record && !record->successor.isValid() && !record->isRestored;
+}
+
+bool mayEnableSemiSync(const FleetSnapshot &fleet, const Server &master, const Policy &policy)
+{
+    const SemiSync &semiSync = master.instance.semiSync;
+    if (semiSync.masterEnabled || semiSync.clients < std::max(1, semiSync.waitForReplicaCount) || !isInOffice(master))
+        return false;
+    const ClusterPtr cluster = fleet.clusterOf(master.key());
+    return cluster && cluster->record && lacksSemiSync(*cluster->record, master)
+        && clusterMatches(policy.recoverMasterFilters, cluster->name, cluster->alias, cluster->formerNames);
 }
 
 } // namespace
@@ -109,6 +121,8 @@ QList<RepairNeed> repairNeedsOf(const FleetSnapshot &fleet, const Server &server
     if (hasLiveSource && instance.semiSync.replicaEnabled && !instance.semiSync.replicaStatus
         && instance.replicaRunning() && source->instance.semiSync.masterEnabled && !durabilityOf(*source))
         needs << needOf(ActivateSemiSync, source);
+    if (mayEnableSemiSync(fleet, server, policy))
+        needs << RepairNeed{EnableSemiSync};
     if (!claimHolder(server, ClaimKind::Restart).isEmpty())
         return needs;
     if (const std::optional<PendingRepair> &repair = server.marks.record->repair)
@@ -132,6 +146,8 @@ AutoAction actionOf(RepairKind kind)
     using enum RepairKind;
     if (kind == Rejoin || kind == Move)
         return AutoAction::Rejoin;
+    if (kind == EnableSemiSync)
+        return AutoAction::SemiSyncRepair;
     return kind == RestartAfterTest || kind == ActivateSemiSync ? AutoAction::IoThreadRestart : AutoAction::Repair;
 }
 

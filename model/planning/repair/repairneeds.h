@@ -14,6 +14,7 @@ enum class RepairKind {
     MoveAfterSwitchover, ///< a drained replica was off during a switchover
     RestartAfterTest,    ///< an IO thread has not reconnected after Baton restarted it as a test
     ActivateSemiSync,    ///< an IO thread connected before semi-sync was enabled on its server
+    EnableSemiSync,      ///< without a policy: a master lacks semi-sync, and enough replicas can acknowledge now
     Stored,              ///< its record has a PendingRepair
     Reconnect,     ///< under a policy: an IO thread waits for its next attempt, has given up, or has a dead connection
     ResetRelayLog, ///< under a policy: its relay log may be damaged

@@ -2,11 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/housekeeping/clusterkeeper.h"
 
+#include "model/membership/semisyncuse.h"
 #include "server/core/log.h"
 #include "server/store/recoveries/recoveryquestions.h"
 #include "server/store/tables/audittable.h"
 #include "server/store/tables/clusterrecordtable.h"
 #include "server/store/tables/instancetable.h"
+#include "server/store/tables/keyvaluetable.h"
+#include "server/store/tables/recordkinds.h"
 #include "server/store/tables/serverrecordtable.h"
 
 #include <algorithm>
@@ -148,11 +151,15 @@ Result<bool> importPromotions(Database &database, const ClusterRecordWriter &wri
     BATON_TRY(records, ClusterRecordTable(database).readAll());
     BATON_TRY(recoveries, RecoveryQuestions(database).ofMastersSince({}));
     std::reverse(recoveries.begin(), recoveries.end()); // the oldest first
+    BATON_TRY(rows, KeyValueTable(database).valuesUnder(kSemiSyncUnder));
+    QHash<QString, QString> notes;
+    for (const auto &[key, note] : rows.asKeyValueRange())
+        notes.insert(key.mid(kSemiSyncUnder.size()), note);
     RecordUpdates updates;
     for (const ClusterRecordPtr &before : std::as_const(records)) {
         ClusterRecord record = *before;
         for (const Recovery &one : std::as_const(recoveries)) {
-            if (one.uid == record.plan && !one.successful && one.end != Wall{}
+            if (one.uid == record.plan && !one.successful && one.end != Wall{} && !record.predecessor.isValid()
                 && !isReplacedUnderPolicy(writer.plans, one.oldMaster))
                 record = withoutPromotion(record, one.oldMaster);
             else if (one.successful && one.oldMaster == record.master && one.successor.isValid()
@@ -160,6 +167,7 @@ Result<bool> importPromotions(Database &database, const ClusterRecordWriter &wri
                      && one.end + kRounding > before->created)
                 record = withPromotion(record, one.uid, one.successor, false, one.end);
         }
+        record.semiSync = semiSyncUseWithNotes(record, notes);
         if (record != *before)
             updates << RecordUpdate{before, record};
     }

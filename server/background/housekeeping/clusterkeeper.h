@@ -46,7 +46,8 @@ private:
 };
 
 /// Brings the records up to date with the failovers and switchovers that did not know them: those of orchestrator, of Baton up to
-/// version 0.11, and of a cluster that had just been discovered. It asks no server. Returns whether it has stored anything.
+/// version 0.11, and of a cluster that had just been discovered. It also takes over their notes on semi-sync. It asks no server.
+/// Returns whether it has stored anything.
 Result<bool> importPromotions(Database &database, const ClusterRecordWriter &writer);
 
 } // namespace baton

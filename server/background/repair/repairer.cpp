@@ -94,6 +94,9 @@ Attempts::End Repairer::attempt(const InstanceKey &server, const RepairNeed &nee
     case RepairKind::ActivateSemiSync:
         return endOfRepair(order(u"enable-semi-sync-replica"),
                            name + u" has semi-sync enabled, and acknowledges nothing"_s);
+    case RepairKind::EnableSemiSync:
+        return endOfRepair(order(u"enable-semi-sync-master"),
+                           name + u" does not wait for acknowledgements, as its predecessor did"_s);
     case RepairKind::Stored: return finishStored(server, need.master, admit);
     case RepairKind::Reconnect:
         return endOfRepair(order(kReconnectCommand), u"%1 cannot connect to %2"_s.arg(name, master));

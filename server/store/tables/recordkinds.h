@@ -86,7 +86,7 @@ inline constexpr std::array kRecordKinds{
     RecordKind{kReadersUnder,          true,      false,    Expiry::Never},
     RecordKind{kFormerNamesUnder,      true,      true,     Expiry::WhenEmpty}, // a restore turns them into tags
     RecordKind{kEventsUnder,           true,      false,    Expiry::WhenServerIsForgotten},
-    RecordKind{kSemiSyncUnder,         true,      false,    Expiry::Never}, // later masters inherit the newest one
+    RecordKind{kSemiSyncUnder,         true,      false,    Expiry::Never}, // only earlier versions write it
     RecordKind{kIdentitiesUnder,       true,      false,    Expiry::WhenServerIsForgotten},
     RecordKind{kServerRecordsUnder,    true,      true,     Expiry::WhenServerIsForgotten}, // a restore makes them unconfirmed
     RecordKind{kClustersUnder,         true,      true,     Expiry::Never}, // its writer deletes it

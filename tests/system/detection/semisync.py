@@ -86,7 +86,7 @@ class Bereft(Scenario):
 
     def test_semi_sync_returns_with_the_replicas(self):
         self.sb.fault("n3", "kill9")
-        self.wait(lambda: "baton/semi-sync/" in str(self.store("SELECT store_key FROM kv_store")), 20, "it is noted that n1 waits")
+        self.wait(lambda: '"on":true' in str(self.store("SELECT store_value FROM kv_store")), 20, "it is noted that n1 waits")
         self.sb.fault("n1", "kill9")
         self.baton.wait_recovered("n1")
         n2 = self.sb.node("n2")

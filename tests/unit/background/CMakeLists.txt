@@ -26,7 +26,6 @@ baton_add_test(unit/background
     tst_recoverycount.cpp
     tst_refusedreceivers.cpp
     tst_rejoiner.cpp
-    tst_semisynckeeper.cpp
     tst_silentreplicalog.cpp
     tst_stragglers.cpp
     tst_taskscheduler.cpp
