@@ -118,7 +118,7 @@ private:
         return server.observation.lastSeenWall - server.observation.latency > m_record.changed;
     }
 
-    /// A plan has not reset the source of its new master. The old one is read-only, or may be writable only because it has restarted.
+    /// A plan has not reset the source of its new master. Nothing but a restart of either explains that the old one is not seen read-only.
     bool awaitsReset(const Server &server) const
     {
         if (server.key() != m_record.master)
@@ -127,9 +127,10 @@ private:
             repair && repair->source == InstanceKey())
             return true;
         const ServerPtr source = m_byKey.value(server.instance.replication.master);
-        if (m_record.plan.isEmpty() || !source || source->key() != m_record.members.value(server.key()).source
-            || !source->observation.valid())
+        if (m_record.plan.isEmpty() || !source || source->key() != m_record.members.value(server.key()).source)
             return false;
+        if (!source->observation.valid()) // a restart starts its threads again
+            return startOf(server) > m_record.changed && server.instance.replication.ioThread != ThreadState::Running;
         if (source->instance.readOnly)
             return !hasMoreOfHistory(*source, m_master, true);
         return takesWrites(server) && startOf(server) < m_record.changed && startOf(*source) > m_record.changed;

@@ -46,9 +46,12 @@ std::optional<PlanRunner::Next> PlanRunner::settleDoubt(int index, const Ended &
 {
     const bool isResumed = index != m_passedAt;
     const bool mayHaveHappened = isResumed || !didNothing(promotion);
+    // Somebody may have ended the outage while the step was waiting.
+    if (mayHaveHappened && !isMasterAsPlanned())
+        return std::nullopt;
     if (!m_result.plan.masterChange.isEmpty())
         return mayHaveHappened ? std::optional(keepCandidate()) : std::nullopt;
-    if (promotion.status.error().code == ErrorCode::Refused)
+    if (promotion.status.error().code == ErrorCode::Refused && !isResumed)
         return std::nullopt;
     if (m_result.plan.isSwitch())
         return mayHaveHappened ? std::optional(keepCandidate()) : std::nullopt;

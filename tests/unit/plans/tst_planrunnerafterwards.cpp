@@ -345,7 +345,8 @@ private Q_SLOTS:
         const UnfinishedPlan left =
             leftOf(hand, planOf({stage({promotion}, true)}), {record(0, promotion, StepState::Started)});
         const Execution end = hand.make().finish(left);
-        QVERIFY(!end.successful && end.pastNoReturn && !end.undone);
+        QVERIFY(end.successful && end.pastNoReturn && !end.undone);
+        QVERIFY(end.errors.join(u' ').contains(u"stays the new master"));
         QCOMPARE(hand.takenBack, 0);
     }
 
