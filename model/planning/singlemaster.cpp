@@ -23,15 +23,17 @@ static Error secondMaster(const InstanceKey &master)
         {master.toString()});
 }
 
-/// The members without a source that still had one when the master last took writes.
-static QList<ServerPtr> detachedLately(const Cluster &cluster)
+/// The members without a source that still had one when the master last took writes. `withOldMaster`: also the read-only one that a
+/// switchover has yet to attach.
+static QList<ServerPtr> detachedLately(const Cluster &cluster, bool withOldMaster = false)
 {
     QList<ServerPtr> found = cluster.relatives;
-    found.removeIf([&cluster](const ServerPtr &one) {
+    found.removeIf([&](const ServerPtr &one) {
         const ClusterMember *member = memberOf(cluster, one->key());
-        return !member || member->standing != MemberStanding::Replica || one->key() == cluster.record->master
-            || one->instance.replication.master.isValid() || one->instance.belongsToGroup()
-            || identify(cluster, *one) != Identity::Member;
+        const bool awaitsAttach = member && withOldMaster && member->wasReplicating && one->instance.readOnly;
+        return !member || (member->standing != MemberStanding::Replica && !awaitsAttach)
+            || one->key() == cluster.record->master || one->instance.replication.master.isValid()
+            || one->instance.belongsToGroup() || identify(cluster, *one) != Identity::Member;
     });
     return found;
 }
@@ -138,11 +140,12 @@ Status checkMajority(const Cluster &cluster, const Server &master)
 
 Status checkDetachedHaveNoMore(const Cluster &cluster, const Server &master, const QList<ServerPtr> &holders)
 {
-    for (const ServerPtr &server : detachedLately(cluster)) {
+    for (const ServerPtr &server : detachedLately(cluster, true)) {
         const QString more = divergenceFrom(holders, server->instance).value_or(Divergence()).gtids;
         // Errant transactions from its time as a replica are no reason to refuse a failover.
         const auto counts = [&](const QString &gtids) {
-            return master.instance.readOnly || !hasOwnWrites(server->instance, gtids);
+            return master.instance.readOnly || !hasOwnWrites(server->instance, gtids)
+                || memberOf(cluster, server->key())->standing == MemberStanding::OldMaster;
         };
         if (std::ranges::any_of(more.split(u',', Qt::SkipEmptyParts), counts))
             return cannotPlan(
