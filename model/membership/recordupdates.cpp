@@ -40,6 +40,11 @@ void takeHistory(ClusterRecord &record, const Server &master)
     member.source = master.instance.replication.master.isValid() ? master.instance.replication.master : InstanceKey();
 }
 
+bool replicates(const ServerPtr &server)
+{
+    return server->observation.valid() && server->instance.replicaRunning();
+}
+
 bool isReplicatingMember(const Server &server)
 {
     return server.instance.replication.master.isValid() && !isInDrain(server)
@@ -72,6 +77,8 @@ ClusterRecord newRecord(const Cluster &tree, Wall now)
         member.wasMaster = tree.formerNames.contains(server->key().toString());
     }
     takeHistory(record, *root);
+    if (isWritableMaster(*root))
+        record.semiSync = semiSyncUseAfter(record, *root);
     return record;
 }
 
@@ -174,9 +181,6 @@ private:
             return one->observation.valid() && isOfCluster(*one)
                 && std::ranges::all_of(m_record.gtidSources, [&](const QString &id) { return sources.contains(id); });
         };
-        const auto replicates = [](const ServerPtr &one) {
-            return one->observation.valid() && one->instance.replicaRunning();
-        };
         return m_master->observation.valid() && root->observation.valid()
             && (root != m_master || identify(m_record, *m_master) == Identity::Stranger)
             && std::ranges::none_of(m_servers, hasHistory)
@@ -268,8 +272,9 @@ private:
         if (!root->observation.valid() || !isOutlived(*root) || root->instance.belongsToGroup())
             return false;
         const bool hasReplicas = tree.servers.size() > 1;
+        // A member that has missed a failover may still name it as its source.
         if (identify(m_record, *root) == Identity::Stranger)
-            return hasReplicas;
+            return std::ranges::any_of(tree.replicasOf(root->key()), replicates);
         return !isLostInRecovery(root->marks)
             && ((hasChosenAlias(tree) && tree.alias != m_tree->alias) || (hasReplicas && isLedByWriter(tree)));
     }
