@@ -2,21 +2,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // How a runner keeps the records of the cluster, and of its masters under a durability policy.
+#include "model/gtid/divergence.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/repair/leftovers.h"
 #include "server/core/log.h"
 #include "server/plans/clusterrecords.h"
 #include "server/plans/planrunner.h"
+#include "server/steps/writes/writegate.h"
 #include "server/store/tables/clusterrecordtable.h"
 
 namespace baton {
 
 using namespace Qt::StringLiterals;
 
-/// Under a policy, the step RecordAcknowledgers has done that.
+/// Under a policy, the step RecordAcknowledgers has done that. A candidate that somebody has repointed may have another master by now.
 Status PlanRunner::recordPromotion()
 {
     const Plan &plan = m_result.plan;
+    if (replacesMaster(plan) && isRepointedBetween(m_done, plan.successor))
+        return Error{ErrorCode::Conflict,
+                     u"somebody has changed the source of %1 meanwhile"_s.arg(plan.successor.toString())};
     if (!replacesMaster(plan) || !plan.masterChange.isEmpty() || plan.clusterId.isEmpty())
         return Done{};
     m_mayHaveRecordedPromotion = true;
@@ -58,10 +63,36 @@ bool PlanRunner::isMasterAsPlanned()
             return true;
         other = current.promoted.value(0, current.master);
     }
-    m_isAbandoned = true;
-    m_result.errors.append(u"the rest is not rolled back, because %1 may be the master now"_s.arg(other.toString()));
-    note(m_result.errors.last());
+    abandonFor(other);
     return false;
+}
+
+void PlanRunner::abandonFor(const InstanceKey &master)
+{
+    m_isAbandoned = true;
+    m_result.errors.append(u"the rest is not rolled back, because %1 may be the master now"_s.arg(master.toString()));
+    note(m_result.errors.last());
+}
+
+/// If Baton cannot reach the candidate, only its replicas show that somebody has promoted it. The rollback then ends.
+bool PlanRunner::hasCommitsOfCandidate(const InstanceKey &replica)
+{
+    const InstanceKey &candidate = m_result.plan.successor;
+    const auto isOnCandidate = [&candidate](const StepRecord &one) {
+        return one.step.target == candidate && one.prior.contains(u"gtids");
+    };
+    const auto last = std::find_if(m_done.crbegin(), m_done.crend(), isOnCandidate);
+    const std::optional<ClusterRecord> record =
+        m_records.plans.clusterRecord(m_result.plan.clusterId).valueOr({}).record;
+    if (last == m_done.crend() || !record || m_result.plan.isSwitch())
+        return false;
+    Instance received = askPeer(m_jobs, {replica}).valueOr({});
+    received.serverId = record->members.value(candidate).serverId;
+    received.serverUuid = record->members.value(candidate).uuid;
+    if (!hasCommittedSince(received, last->prior[u"gtids"].toString()) || askPeer(m_jobs, {candidate}).ok())
+        return false;
+    abandonFor(candidate);
+    return true;
 }
 
 /// For a rollback, and for a promotion that is resumed. If the master has restarted, somebody may have promoted a server that is out of reach.

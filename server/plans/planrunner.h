@@ -160,6 +160,8 @@ private:
     Status notePredecessor();
     QList<Peer> peersFor(const Step &step) const;
     bool isMasterAsPlanned();
+    bool hasCommitsOfCandidate(const InstanceKey &replica);
+    void abandonFor(const InstanceKey &master);
     StepOutcome mayMakeWritable(const InstanceKey &server);
     bool undoOnServer(StepRecord &record, StepState was);
     Outcome submit(const Step &step, const Decision &decision);

@@ -95,9 +95,11 @@ bool PlanRunner::undoOnServer(StepRecord &record, StepState was)
     // Somebody may finish the promotion while a replica of the candidate takes its time to stop.
     const bool leavesCandidate = record.step.kind == StepKind::PointTo && replacesMaster(m_result.plan)
         && record.step.other == m_result.plan.successor;
-    StepOutcome outcome =
-        leavesCandidate && isMasterAsPlanned() ? stopBeforeUndo(m_jobs, record.step) : StepOutcome{Done{}, {}};
-    if (!isMasterAsPlanned()) {
+    const auto mayGoOn = [&] {
+        return isMasterAsPlanned() && !(leavesCandidate && hasCommitsOfCandidate(record.step.target));
+    };
+    StepOutcome outcome = leavesCandidate && mayGoOn() ? stopBeforeUndo(m_jobs, record.step) : StepOutcome{Done{}, {}};
+    if (!mayGoOn()) {
         m_unrestored.prepend(record);
         return false;
     }

@@ -323,7 +323,11 @@ bool Recoverer::isMasterAgain(const InstanceKey &key) const
     if (const ServerPtr master = fleet->find(cluster->record->master); master && isWritableMaster(*master))
         return false;
     ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
-    return askCurrentMaster(jobs, *cluster->record).mayHavePassedTo(key) && !isPromotionInDoubt(key);
+    if (!askCurrentMaster(jobs, *cluster->record).mayHavePassedTo(key))
+        return false;
+    // A late request of Baton's only makes it writable, and does not reset its source.
+    const auto isReset = [](const ServerPtr &now) { return now && now->instance.replication.master.host.isEmpty(); };
+    return !isPromotionInDoubt(key) || isReset(asNow(key));
 }
 
 /// Whether the master of its cluster takes writes now. Also true when that one does not answer, or has been replaced.

@@ -237,6 +237,20 @@ bool changesReadOnly(StepKind kind)
     return kind == MakeReadOnly || kind == SetReadOnly || kind == EndWriting || kind == SetWriteable;
 }
 
+bool isRepointedBetween(const QList<StepRecord> &steps, const InstanceKey &server)
+{
+    InstanceKey expected;
+    for (const StepRecord &record : steps) {
+        if (record.step.target != server)
+            continue;
+        const InstanceKey found = sourceBefore(record);
+        if (expected.isValid() && found.isValid() && found != expected)
+            return true;
+        expected = changesSource(record.step.kind) ? InstanceKey() : found;
+    }
+    return false;
+}
+
 Repairs repairsAfter(const PlanEnd &end)
 {
     Repairs repairs;

@@ -25,6 +25,9 @@ struct PlanEnd {
 
 bool changesReadOnly(StepKind kind);
 
+/// Whether somebody else has given the server another source between two of these steps.
+bool isRepointedBetween(const QList<StepRecord> &steps, const InstanceKey &server);
+
 Repairs repairsAfter(const PlanEnd &end);
 
 /// The repair without the settings that these steps have changed since. They are of plans that have succeeded.

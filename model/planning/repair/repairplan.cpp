@@ -138,7 +138,12 @@ std::optional<PendingRepair> remainderBelowNewMaster(const FleetSnapshot &fleet,
     if (!source || isLostInRecovery(source->marks) || !fleet.find(repair.master))
         return std::nullopt;
     const auto isPresent = [&](const InstanceKey &one) { return fleet.keyOf(one) == source->key(); };
-    if (!repair.source || (!isPresent(*repair.source) && std::ranges::none_of(repair.interimSources, isPresent)))
+    // Whoever has promoted the new master may have repointed the server just before the plan stopped its threads.
+    const ClusterPtr cluster = fleet.clusterOf(source->key());
+    const bool isBelowAdopted =
+        cluster->record && cluster->record->isAdopted && cluster->record->master == source->key();
+    if (!repair.source
+        || (!isBelowAdopted && !isPresent(*repair.source) && std::ranges::none_of(repair.interimSources, isPresent)))
         return std::nullopt;
     repair.source = repair.master = source->key();
     repair.semiSyncMaster = repair.semiSyncReplica = std::nullopt;

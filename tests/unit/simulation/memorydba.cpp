@@ -78,7 +78,8 @@ bool MemoryLife::isSafeToPromote(const QString &candidate)
     // It also assumes that no promotion of Baton's is still on its way to another server.
     const auto isBeingPromoted = [&](const QString &host) {
         return host != candidate
-            && ((host == m_aboutToPromote && !m_service->isKilled()) || awaitsPromotion(m_world.servers.state(host)));
+            && ((host == m_aboutToPromote && m_service && !m_service->isKilled())
+                || awaitsPromotion(m_world.servers.state(host)));
     };
     return seen.servers.contains(candidate) && seen.writers.isEmpty() && isAllowed
         && std::ranges::none_of(m_world.hosts, isBeingPromoted) && !seen.servers.at(candidate).link.lacksRest
