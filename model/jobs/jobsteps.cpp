@@ -9,6 +9,7 @@
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/drainedservers.h"
+#include "model/topology/lastseen.h"
 
 namespace baton {
 
@@ -216,7 +217,7 @@ bool isOfVersion(const ServerVersion &version, const QString &expected)
 JobStep awaitRestart(Job job, const Server &server, const JobView &view)
 {
     constexpr Duration kRounding = 2s;
-    const Wall started = server.observation.lastSeenWall - std::chrono::seconds(server.instance.uptimeSeconds);
+    const Wall started = lastStartOf(server);
     if (!server.observation.valid())
         return waitFor(job, u"it does not respond"_s, view.rules.timeout, view);
     if (started < job.progress.restarted - kRounding)

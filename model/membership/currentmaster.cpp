@@ -7,6 +7,7 @@
 #include "model/gtid/divergence.h"
 #include "model/membership/memberidentity.h"
 #include "model/topology/fedmasters.h"
+#include "model/topology/lastseen.h"
 #include "model/topology/skippedtransactions.h"
 
 #include <algorithm>
@@ -19,11 +20,6 @@ bool takesWrites(const Server &server)
 {
     const Contact contact = server.observation.contact;
     return (contact == Contact::Answered || contact == Contact::Alive) && !server.instance.readOnly;
-}
-
-Wall startOf(const Server &server)
-{
-    return server.observation.lastSeenWall - std::chrono::seconds(server.instance.uptimeSeconds);
 }
 
 bool isConnectedOrTrying(const Server &replica)
@@ -118,7 +114,8 @@ private:
         return server.observation.lastSeenWall - server.observation.latency > m_record.changed;
     }
 
-    /// A plan has not reset the source of its new master. Nothing but a restart of either explains that the old one is not seen read-only.
+    /// Whether the recorded master only has its former source because its plan has yet to reset that. Otherwise a person has made it a
+    /// replica again. A source that is writable or unreachable suggests a person, unless one of the two has restarted since the promotion.
     bool awaitsReset(const Server &server) const
     {
         if (server.key() != m_record.master)
@@ -130,10 +127,11 @@ private:
         if (m_record.plan.isEmpty() || !source || source->key() != m_record.members.value(server.key()).source)
             return false;
         if (!source->observation.valid()) // a restart starts its threads again
-            return startOf(server) > m_record.changed && server.instance.replication.ioThread != ThreadState::Running;
+            return lastStartOf(server) > m_record.changed
+                && server.instance.replication.ioThread != ThreadState::Running;
         if (source->instance.readOnly)
             return !hasMoreOfHistory(*source, m_master, true);
-        return takesWrites(server) && startOf(server) < m_record.changed && startOf(*source) > m_record.changed;
+        return takesWrites(server) && lastStartOf(server) < m_record.changed && lastStartOf(*source) > m_record.changed;
     }
 
     /// Somebody has made the master a replica of a server that has not responded since. That one's last response makes them look like
@@ -214,7 +212,7 @@ private:
             return false;
         if (member.standing == MemberStanding::Replica)
             return !member.wasWritable || !instance.replication.master.isDetached();
-        return startOf(server) < member.readOnlyAt || (member.wasWritable && isSplitBrain(server, m_master));
+        return lastStartOf(server) < member.readOnlyAt || (member.wasWritable && isSplitBrain(server, m_master));
     }
 
     /// The server at the top, if somebody has made the master a replica.

@@ -10,6 +10,7 @@
 #include "model/membership/semisyncuse.h"
 #include "model/topology/drainedservers.h"
 #include "model/topology/fedmasters.h"
+#include "model/topology/lastseen.h"
 #include "model/topology/restoredservers.h"
 
 #include <QCryptographicHash>
@@ -202,8 +203,7 @@ private:
                 || (current.promoted.contains(server->key()) && !server->instance.readOnly);
             if (!seen.valid())
                 continue;
-            const bool hasRestarted =
-                seen.lastSeenWall - std::chrono::seconds(server->instance.uptimeSeconds) >= member.readOnlyAt;
+            const bool hasRestarted = lastStartOf(*server) >= member.readOnlyAt;
             if (member.standing != Standing::Replica && server->instance.readOnly && hasRestarted) {
                 member.readOnlyAt = seen.lastSeenWall;
                 member.wasWritable = false;

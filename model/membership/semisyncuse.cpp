@@ -3,15 +3,15 @@
 #include "model/membership/semisyncuse.h"
 
 #include "model/durability/serverrecord.h"
+#include "model/topology/lastseen.h"
 
 namespace baton {
 
 /// Whether it has had semi-sync on since it became the master, and since it last started.
 static bool wasOnInThisRun(const ClusterRecord &record, const Server &master)
 {
-    const Wall started = master.observation.lastSeenWall - std::chrono::seconds(master.instance.uptimeSeconds);
     return record.semiSync.isOn.value_or(false) && record.semiSync.epoch == record.epoch
-        && started <= record.semiSync.since && !master.observation.past.lostSemiSync;
+        && lastStartOf(master) <= record.semiSync.since && !master.observation.past.lostSemiSync;
 }
 
 SemiSyncUse semiSyncUseAfter(const ClusterRecord &record, const Server &master)

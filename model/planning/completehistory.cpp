@@ -4,6 +4,7 @@
 
 #include "model/gtid/missingtransactions.h"
 #include "model/planning/plan/plan.h"
+#include "model/topology/lastseen.h"
 #include "model/topology/semisyncdefects.h"
 
 namespace baton {
@@ -86,9 +87,8 @@ static bool hadStalledCommits(const QList<ServerPtr> &replicas, const Server &ma
 static bool isAnyRunningSince(const QList<ServerPtr> &replicas, Wall since)
 {
     return std::ranges::any_of(replicas, [since](const ServerPtr &replica) {
-        const Observation &seen = replica->observation;
-        return seen.valid() && replica->instance.semiSync.replicaEnabled
-            && seen.lastSeenWall - std::chrono::seconds(replica->instance.uptimeSeconds) < since;
+        return replica->observation.valid() && replica->instance.semiSync.replicaEnabled
+            && lastStartOf(*replica) < since;
     });
 }
 

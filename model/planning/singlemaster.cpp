@@ -8,6 +8,7 @@
 #include "model/membership/memberidentity.h"
 #include "model/topology/fedmasters.h"
 #include "model/topology/fleetquestions.h"
+#include "model/topology/lastseen.h"
 #include "model/topology/restoredservers.h"
 
 #include <algorithm>
@@ -125,9 +126,8 @@ Status checkIsMaster(const Cluster &cluster, const Server &master)
 Status checkMajority(const Cluster &cluster, const Server &master)
 {
     const DurabilityRecord *record = durabilityOf(master);
-    const Wall started = master.observation.lastSeenWall - std::chrono::seconds(master.instance.uptimeSeconds);
-    const bool hasRestarted =
-        record && started > record->confirmed && !isSameRun(record->masterStartedAt, master.instance.startedAt);
+    const bool hasRestarted = record && lastStartOf(master) > record->confirmed
+        && !isSameRun(record->masterStartedAt, master.instance.startedAt);
     const QList<InstanceKey> missing = hasRestarted ? missingForMajority(cluster) : QList<InstanceKey>();
     if (missing.isEmpty())
         return Done{};

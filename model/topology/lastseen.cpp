@@ -40,4 +40,9 @@ void LastSeen::applyTo(Server &server) const
     server.instance.serverId = identity.serverId;
 }
 
+Wall lastStartOf(const Server &server)
+{
+    return server.observation.lastSeenWall - std::chrono::seconds(server.instance.uptimeSeconds);
+}
+
 } // namespace baton

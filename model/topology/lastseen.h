@@ -21,4 +21,7 @@ struct LastSeen {
     bool operator==(const LastSeen &) const = default;
 };
 
+/// When the server started, by Baton's clock and to a second.
+Wall lastStartOf(const Server &server);
+
 } // namespace baton

@@ -18,7 +18,8 @@ lanes_full="$lanes_quick system-mariadb system-mysql97 system-mysql84 system-mys
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
 # The releases that raft-upgrade upgrades from, and where their programs are kept between runs. The benchmarks compare with the last one.
-readonly previous_commits=(13cf6ad55e2b31f4f5abb12dd44dec065d531b28 65679c3eb52c20a0c0cf0f5883351752855f0b52)
+readonly previous_commits=(13cf6ad55e2b31f4f5abb12dd44dec065d531b28 65679c3eb52c20a0c0cf0f5883351752855f0b52
+  ffcc284ee18ecd3c1499fc460d3d0ea63894971a)
 readonly kept_releases=${XDG_CACHE_HOME:-$HOME/.cache}/baton/releases
 
 cmd_test() {

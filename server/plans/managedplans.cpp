@@ -40,31 +40,50 @@ Status PlanRunner::notePredecessor()
         {{std::make_shared<const ClusterRecord>(*stored.record), record}});
 }
 
-/// Asks the servers, unless it has just done so. Without the backend, a rollback runs only for a moment after the plan's last record.
-bool PlanRunner::isMasterAsPlanned()
+/// The server that somebody else may have made the master; invalid if there is none. Asks the servers, unless it has just done so.
+/// Without the backend, a rollback runs only for a moment after the plan's last record.
+InstanceKey PlanRunner::unplannedMaster()
 {
     const Mono asked = m_records.clock.now();
-    if (m_isAbandoned || asked < m_masterTrustedUntil)
-        return !m_isAbandoned;
+    if (asked < m_masterTrustedUntil)
+        return {};
     const Plan &plan = m_result.plan;
     const std::optional<ClusterRecord> record = m_records.plans.clusterRecord(plan.clusterId).valueOr({}).record;
     if (!record)
-        return true;
-    InstanceKey other = record->master;
-    if (record->plan == m_uid || plan.epoch >= record->masterEpoch) {
-        const CurrentMaster current =
-            askCurrentMaster(m_jobs, *record, plan.isChange() ? InstanceKey() : plan.oldMaster);
-        // A member that hangs must not delay each step.
-        m_masterTrustedUntil = m_records.clock.now() + 200ms + (m_records.clock.now() - asked);
-        // Until the promotion, the recorded master is a replica of the old one, to which a rollback leads anyway.
-        const bool isOnlyRecorded =
-            record->plan == m_uid && !m_result.pastNoReturn && current.promoted == QList{plan.oldMaster};
-        if (isOnlyRecorded || (current.isSettled() && !current.promoted.contains(plan.successor)))
-            return true;
-        other = current.promoted.value(0, current.master);
-    }
-    abandonFor(other);
-    return false;
+        return {};
+    if (record->plan != m_uid && plan.epoch < record->masterEpoch)
+        return record->master;
+    const CurrentMaster current = askCurrentMaster(m_jobs, *record, plan.isChange() ? InstanceKey() : plan.oldMaster);
+    // Until the promotion, the recorded master is a replica of the old one, to which a rollback leads anyway.
+    const bool isOnlyRecorded =
+        record->plan == m_uid && !m_result.pastNoReturn && current.promoted == QList{plan.oldMaster};
+    if (!isOnlyRecorded && (!current.isSettled() || current.promoted.contains(plan.successor)))
+        return current.promoted.value(0, current.master);
+    // A member that hangs must not delay each step.
+    m_masterTrustedUntil = m_records.clock.now() + 200ms + (m_records.clock.now() - asked);
+    return {};
+}
+
+bool PlanRunner::isMasterAsPlanned()
+{
+    if (const InstanceKey other = m_isAbandoned ? InstanceKey() : unplannedMaster(); other.isValid())
+        abandonFor(other);
+    return !m_isAbandoned;
+}
+
+/// A failover stops the IO threads before its checkpoint. After slow hooks, those may be the threads of another master's replicas.
+bool PlanRunner::isReplacedDuring(const StepRecord &done)
+{
+    const Plan &plan = m_result.plan;
+    if (done.step.kind != StepKind::RunHooks || done.took < 500ms || m_result.pastNoReturn || plan.isChange()
+        || !replacesMaster(plan))
+        return false;
+    const InstanceKey other = unplannedMaster();
+    if (!other.isValid() || other == plan.oldMaster)
+        return false;
+    m_result.errors.append(u"somebody has promoted %1 while %2 ran"_s.arg(other.toString(), done.step.hooks));
+    note(m_result.errors.last());
+    return true;
 }
 
 void PlanRunner::abandonFor(const InstanceKey &master)

@@ -206,6 +206,10 @@ PlanRunner::Next PlanRunner::pass(int index)
         return Next::Stop;
     if (!absorb(ended))
         return goOnWithout(index, ended);
+    if (!ended.isEmpty() && isReplacedDuring(ended.first().record)) {
+        takeBack(m_done);
+        return Next::Stop;
+    }
     if (movedNobody()) {
         m_result.errors.append(QStringLiteral("no replica could be moved"));
         takeBack(m_done);

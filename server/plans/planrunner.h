@@ -159,7 +159,9 @@ private:
     bool withdrawMasterChange(const QList<StepRecord> &done);
     Status notePredecessor();
     QList<Peer> peersFor(const Step &step) const;
+    InstanceKey unplannedMaster();
     bool isMasterAsPlanned();
+    bool isReplacedDuring(const StepRecord &done);
     bool hasCommitsOfCandidate(const InstanceKey &replica);
     void abandonFor(const InstanceKey &master);
     StepOutcome mayMakeWritable(const InstanceKey &server);
@@ -211,7 +213,7 @@ private:
     Mailbox<Decision> m_unstored;    ///< see Execution::unstored
     Mailbox<StepRecord> m_unstoredSteps;
     Lessons m_lessons;
-    Mono m_masterTrustedUntil = kNever; ///< see isMasterAsPlanned()
+    Mono m_masterTrustedUntil = kNever; ///< see unplannedMaster()
     bool m_mayHaveRecordedPromotion = false;
     bool m_isAbandoned = false;      ///< the master is not the one that the plan knows
     QSet<InstanceKey> m_triedTwice;  ///< servers that did not respond during a step, and got a second attempt

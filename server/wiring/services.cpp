@@ -7,7 +7,6 @@
 #include "server/core/randomtoken.h"
 #include "server/publishing/destinations.h"
 #include "server/publishing/haproxyrelay.h"
-#include "server/store/tables/keyvaluetable.h"
 #include "server/usecases/marking.h"
 
 namespace baton {

@@ -31,7 +31,7 @@ def without_plan_hash(row: tuple) -> str:
 
 
 class Upgrading(Grouped):
-    releases = ("0.9.0", "0.10.0")
+    releases = ("0.9.0", "0.10.0", "0.11.0")
     settings = {"ReplicationCredentialsQuery": servers.CREDENTIALS_QUERY, "InstancePollSeconds": 1}
 
     def program(self) -> str:

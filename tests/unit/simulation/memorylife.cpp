@@ -204,7 +204,8 @@ QString MemoryLife::switchTo(const QString &server, const QString &)
 QString MemoryLife::forceTo(const QString &server, const QString &)
 {
     m_mayAcceptLoss = !m_isAlone; // the master may die first
-    return change(u"force-master-takeover"_s, look().master, server);
+    m_rules.forcedOut = look().master;
+    return change(u"force-master-takeover"_s, m_rules.forcedOut, server);
 }
 
 QString MemoryLife::relocate(const QString &server, const QString &other)

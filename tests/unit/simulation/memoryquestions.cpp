@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/topology/restoredservers.h"
 #include "model/topology/serverstatus.h"
-#include "server/store/tables/keyvaluetable.h"
 #include "server/usecases/clusters.h"
 #include "tests/unit/simulation/memorylife.h"
 
@@ -37,9 +36,16 @@ void MemoryLife::countLosses()
         return;
     GtidSet there;
     const Seen seen = look();
-    for (const auto &[host, server] : seen.servers)
-        there =
-            server.isFar || server.isCutFromBaton ? there : there.united(server.executed).united(server.link.retrieved);
+    const auto isReachable = [&seen](const QString &host) {
+        return seen.servers.contains(host) && !seen.servers.at(host).isFar && !seen.servers.at(host).isCutFromBaton;
+    };
+    for (const auto &[host, server] : seen.servers) {
+        const QString &source = server.link.source.host;
+        const bool isBelowLostReplica = m_world.hosts.contains(source) && !isReachable(source)
+            && m_world.servers.state(source).link.source.isValid();
+        if (isReachable(host) && !isBelowLostReplica)
+            there = there.united(server.executed).united(server.link.retrieved);
+    }
     m_lost = m_lost.united(m_acknowledged.subtracted(there));
     m_acknowledged = m_acknowledged.intersected(there);
 }
@@ -151,6 +157,7 @@ void MemoryLife::settle()
     m_replicating = seen.followers() << seen.master;
     m_replicating.removeOne(m_drained);
     m_mayAcceptLoss = false;
+    m_rules.forcedOut.clear();
     if (m_marked != seen.master) // a recovery may replace its downtime
         m_rules.markedServer.clear();
     const MemoryServer &master = seen.servers.at(seen.master);

@@ -38,6 +38,12 @@ void RuleMonitor::seeServer(const MemoryServer &server)
     const bool isOutOfReach = (server.isFar && !isFarSideFenced) || (server.isCutFromBaton && !isProtected);
     if (hasRestarted || !isWritable || server.hangs || isOutOfReach)
         m_masters.remove(host);
+    if (server.isCutFromBaton)
+        m_cutOff << host;
+    else
+        m_cutOff.remove(host);
+    if (m_cutOff.contains(forcedOut)) // its commits wait, which the law about acknowledged rows checks
+        m_masters.remove(forcedOut);
     if (isWritable && !hasRestarted && !isUnseen && !m_writable.contains(host)) {
         ++m_counts.promotions[host];
         if (host == markedServer) // a promotion ends the downtime

@@ -37,6 +37,7 @@ public:
     QString markedServer;        ///< the operator has put it into downtime or maintenance
     QString lastPromoted;        ///< by anybody
     QString promotedBySql;       ///< the last server that the DBA has made the master
+    QString forcedOut;           ///< the master that the operator has ordered Baton to replace
     std::set<QString> strangers; ///< these names lead to servers that are not of the cluster
     bool recoversByHand = false;
     bool isFarSideFenced =
@@ -65,6 +66,7 @@ private:
     QMap<Switch, Wall> m_switchedOn;
     QSet<QString> m_writable;
     QSet<QString> m_responding; ///< those of them that do not hang
+    QSet<QString> m_cutOff;     ///< from Baton
     QHash<QString, QString> m_sources;
     QSet<QString> m_masters; ///< made writable by Baton or from the start, and neither restarted nor hung since
     Counts m_counts;
