@@ -79,7 +79,8 @@ Result<Outcome> applyDiscover(Database &database, const Decision &decision)
 Result<Outcome> applyForget(Database &database, const Decision &decision)
 {
     BATON_TRY(key, keyOf(decision));
-    BATON_CHECK(InstanceTable(database).forget(key));
+    InstanceTable servers(database);
+    BATON_CHECK(decision.body.contains(u"isKnown") ? servers.forgetAll({key}) : servers.forget(key));
     BATON_CHECK(ServerRecordTable(database).forgetFacts({key}, decision.at));
     BATON_CHECK(PauseTable(database).endPause(key.toString(), decision.at));
     return applied();

@@ -56,6 +56,9 @@ Result<StoreCommand> commandFor(Database &database, Decision decision)
             decision.body.insert(QStringLiteral("servers"), keysToList(servers));
         }
         BATON_CHECK(applyOnce(database, decision));
+        // Another node may not have discovered the server yet.
+        if (decision.kind == DecisionKind::Forget)
+            decision.body.insert(QStringLiteral("isKnown"), true);
         return Done{};
     });
     // Decisions hold what people typed. One that this backend fails at would stop every node's, for good, once it stood in the log.

@@ -226,6 +226,9 @@ QStringList MemoryLife::complaints()
         wrong << u"a plan is open: "_s + one.plan.summary;
     if (!m_service->real.backendSync.node().isLeader)
         wrong << u"no node leads"_s;
+    const auto isDoubt = [](const ClusterProblem &one) { return one.what.code == u"replaced-by-hand"; };
+    if (!m_rules.promotedBySql.isEmpty() && wrong.isEmpty() && std::ranges::any_of(problemsOfCluster(), isDoubt))
+        wrong << u"Baton is in doubt about the master"_s;
     return wrong + namesLeadToTheWriter(seen) + (hasPolicy() ? policyComplaints(seen) : commitsWait(seen))
         + proxyAndJobs(seen) + wrongDrains(seen) + wrongVerdicts(seen) + otherClusterIsLeftAlone();
 }

@@ -258,6 +258,17 @@ private Q_SLOTS:
         QVERIFY(InstanceTable(follower.store.db()).keys().valueOr({}) == QList{key("db2")});
     }
 
+    void aNodeForgetsAServerThatItHasNotDiscoveredYet()
+    {
+        ListedLog log;
+        Member follower;
+        VERIFY_OK(InstanceTable(log.db()).addStubs({key("db1")}));
+        QVERIFY(log.decide(decision::forget(u"dba"_s, at(0), key("db1"))).applied());
+        QVERIFY(!log.decide(decision::forget(u"dba"_s, at(0), key("db2"))).applied());
+        VERIFY_OK(log.replayOn(follower));
+        QCOMPARE(textOf(follower), textOf(log.leader));
+    }
+
     void whatANewerBatonWroteIsWaitedForAndNotLeftOut()
     {
         Member member;
