@@ -7,6 +7,7 @@
 #include "model/planning/claims.h"
 #include "model/topology/drainedservers.h"
 #include "model/topology/fleetquestions.h"
+#include "model/topology/lastseen.h"
 #include "model/topology/roundtrips.h"
 #include "model/topology/skippedtransactions.h"
 
@@ -542,7 +543,9 @@ DurabilityStep nextDurabilityStep(const DurabilityView &view)
     const std::optional<DurabilityRecord> &record = view.master.marks.record->durability;
     if (!record)
         return beginPolicy(view);
-    if (record->successor.isValid() || (view.isBeforePromotion && record->phase == Phase::Ending))
+    // If that server has been promoted, the adoption passes the policy on.
+    if (record->successor.isValid() || (view.isBeforePromotion && record->phase == Phase::Ending)
+        || isInUnprovenRing(view.master, view.cluster.find(view.master.instance.replication.master)))
         return {};
     return record->phase == Phase::Ending ? DurabilityStep{Action::Restore} : Upkeep(view, *record).next();
 }

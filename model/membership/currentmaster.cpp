@@ -134,15 +134,11 @@ private:
         return takesWrites(server) && lastStartOf(server) < m_record.changed && lastStartOf(*source) > m_record.changed;
     }
 
-    /// Somebody has made the master a replica of a server that has not responded since. That one's last response makes them look like
-    /// co-masters.
     bool isInUnprovenRing() const
     {
         const InstanceKey &key = m_master->instance.replication.master;
-        const ServerPtr source = m_byKey.value(key);
-        return m_master->isCoMaster && m_master->instance.readOnly && m_record.hasTakenWrites && source
-            && (!source->observation.valid() || source->observation.lastComplete < m_master->observation.roleSince)
-            && source->instance.readOnly && key != m_record.members.value(m_record.master).source;
+        return m_record.hasTakenWrites && key != m_record.members.value(m_record.master).source
+            && baton::isInUnprovenRing(*m_master, m_byKey.value(key));
     }
 
     /// Co-masters and groups choose their writer themselves. And the source of a master that goes on writing only feeds it.

@@ -45,4 +45,10 @@ Wall lastStartOf(const Server &server)
     return server.observation.lastSeenWall - std::chrono::seconds(server.instance.uptimeSeconds);
 }
 
+bool isInUnprovenRing(const Server &master, const ServerPtr &source)
+{
+    return master.isCoMaster && master.instance.readOnly && source && source->instance.readOnly
+        && (!source->observation.valid() || source->observation.lastComplete < master.observation.roleSince);
+}
+
 } // namespace baton

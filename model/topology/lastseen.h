@@ -24,4 +24,7 @@ struct LastSeen {
 /// When the server started, by Baton's clock and to a second.
 Wall lastStartOf(const Server &server);
 
+/// Somebody has made `master` a replica of `source`, which has not responded since. Its last response makes them look like co-masters.
+bool isInUnprovenRing(const Server &master, const ServerPtr &source);
+
 } // namespace baton

@@ -197,6 +197,18 @@ private Q_SLOTS:
         QCOMPARE(after([](C &c) { c.isForgotten = true, c.mayEnd = false; }), u"store: ending a b");
     }
 
+    /// The last response of a promoted replica still names the old master as its source.
+    void aPolicyEndsForCoMastersOnlyWhenBothHaveRespondedAsSuch()
+    {
+        const auto attachToReplica = [](C &c, Duration sinceItsResponse) {
+            c.server("m").isCoMaster = c.instance("m").readOnly = true;
+            c.instance("m").replication.master = keyOf(u"a"_s);
+            c.server("m").observation.roleSince = c.server("a").observation.lastComplete + sinceItsResponse;
+        };
+        QCOMPARE(after([&](C &c) { attachToReplica(c, 1s); }), u"none");
+        QCOMPARE(after([&](C &c) { attachToReplica(c, -1s); }), u"store: ending a b");
+    }
+
     void aLocalReplicaTakesOverOnlyUnderLossless()
     {
         const auto loseRemote = [](C &c, DurabilityPolicy policy) {
