@@ -313,12 +313,12 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
         logError(QStringLiteral("Cannot record \"%1\": %2").arg(message, outcome.message));
 }
 
-/// Whether a person has switched back to an old master. While the new one is known to take writes, no question delays the fence.
+/// Whether a person has promoted an old master, or a candidate that Baton has given up. While the recorded master is known to take writes, no question delays the fence.
 bool Recoverer::isMasterAgain(const InstanceKey &key) const
 {
     const FleetPtr fleet = m_parts.watch.fleet();
     const ClusterPtr cluster = fleet->clusterOf(key);
-    if (!cluster || !cluster->record || !isFormerMaster(*cluster->record, key))
+    if (!cluster || !cluster->record || cluster->record->master == key)
         return false;
     if (const ServerPtr master = fleet->find(cluster->record->master); master && isWritableMaster(*master))
         return false;
