@@ -134,6 +134,10 @@ WriterClaims::Verdict WriterClaims::judgeMove(const Cluster &cluster, const Serv
     if (hasTakenOver || (isMember && isLostInRecovery(before->marks))
         || (before && !group.isEmpty() && before->instance.group.name == group))
         return {writer.key()};
+    if (before && !isMember && cluster.formerNames.contains(published.toString()))
+        return {{},
+                QStringLiteral("somebody has promoted %1, and %2 does not replicate from it")
+                    .arg(writer.key().toString(), published.toString())};
     // A copy of the data answers with the same alias, and gets it while the master is away or read-only.
     if (before && !isMember)
         return {{},

@@ -142,7 +142,8 @@ QString describeStall(const Instance &replica)
                "IGNORE_SERVER_IDS, and rebuild it."_s.arg(name, source);
     case Stall::SourceReset:
         return u"%1 misses what %2 writes, because %2 has lost GTIDs and uses them again, as after RESET MASTER. "
-               "Rebuild all of its replicas, then run forget -i %2."_s.arg(name, source);
+               "If %2 has lost rows too, its replicas have the only copies. If not, rebuild all of them, then run forget -i %2."_s
+                   .arg(name, source);
     case Stall::Unknown:
         return u"%1 receives nothing while %2 writes, although its IO thread runs. Check its disk and the network "
                "between them, then run restart-replica -i %1."_s.arg(name, source);

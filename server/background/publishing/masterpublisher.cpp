@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/publishing/masterpublisher.h"
 
+#include "model/text/quotedtext.h"
 #include "server/core/log.h"
 
 namespace baton {
@@ -466,8 +467,11 @@ QList<ProxyFacts> MasterPublisher::wrongRoutes(const Cluster &cluster) const
             if (!state.troubleByName.value(name).isEmpty())
                 wrong << ProxyFacts{state.name, state.troubleByName.value(name)};
             else if (m_doubts.contains(name) && destination->spec().serves(name))
-                wrong << ProxyFacts{state.name,
-                                    QStringLiteral("it is left as it is, because %1").arg(m_doubts.value(name))};
+                wrong << ProxyFacts{
+                    state.name,
+                    QStringLiteral("it is left as it is, because %1. Once only the right master is writable, run "
+                                   "submit-masters-to-kv-stores -alias %2")
+                        .arg(m_doubts.value(name), shellWord(name))};
         }
     }
     return wrong;

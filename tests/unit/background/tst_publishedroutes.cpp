@@ -333,8 +333,9 @@ private Q_SLOTS:
         site.proxy.refusal = u"denied"_s;
         site.publisher.setReaders({{u"main"_s, {db('c')}}});
         site.tick();
-        QCOMPARE(site.reports(),
-                 u"proxy: denied\nstore: it is left as it is, because both a:3306 and b:3306 may accept writes"_s);
+        QCOMPARE(
+            site.reports(),
+            u"proxy: denied\nstore: it is left as it is, because both a:3306 and b:3306 may accept writes. Once only the right master is writable, run submit-masters-to-kv-stores -alias main"_s);
         QCOMPARE(site.publisher.publishing().destinations.size(), 2);
         site.leads = false;
         QCOMPARE(site.reports(), QString());
