@@ -18,6 +18,20 @@ QString aliasByPattern(const QMap<QString, QString> &clusterNameToAlias, const Q
     return {};
 }
 
+QString aliasToKeep(const QList<InstanceKey> &members, const QHash<QString, QString> &stored,
+                    const QMap<QString, QString> &clusterNameToAlias)
+{
+    for (const InstanceKey &holder : members) {
+        const QString alias = stored.value(holder.toString());
+        const auto isGiven = [&](const InstanceKey &one) {
+            return aliasByPattern(clusterNameToAlias, one.toString()) == alias;
+        };
+        if (!alias.isEmpty() && std::ranges::any_of(members, isGiven))
+            return alias;
+    }
+    return {};
+}
+
 /// The aliases of clusters whose master was replaced, by the names that these clusters had before.
 static QHash<QString, QString> inherited(const FleetSnapshot &fleet)
 {

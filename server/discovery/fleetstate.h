@@ -39,6 +39,8 @@ public:
     ServerPtr unreachableEntryOf(const Server &server) const;
     /// The newest version of a server, committed or not; null when unknown.
     ServerPtr find(const InstanceKey &key) const { return m_servers.value(key); }
+    /// Of the cluster that has this member; null if there is none.
+    ClusterRecordPtr recordWith(const InstanceKey &key) const { return m_records.value(key); }
     bool contains(const InstanceKey &key) const { return m_servers.contains(key); }
     QList<InstanceKey> keys() const { return m_servers.keys(); }
     bool dirty() const { return !m_changed.isEmpty() || !m_stale.isEmpty(); }

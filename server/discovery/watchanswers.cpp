@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/gtid/errantgtids.h"
 #include "model/gtid/missingtransactions.h"
+#include "model/membership/clusterrecord.h"
+#include "model/membership/relatives.h"
+#include "model/topology/clusternaming.h"
 #include "model/topology/identity.h"
 #include "model/topology/policy.h"
 #include "model/topology/stalledreplicas.h"
@@ -37,6 +40,23 @@ static void measure(Metrics &metrics, const ProbeDone &done, Mono dispatched, Du
         sample.error = done.result.error ? done.result.error->message : QStringLiteral("no response");
     count(metrics.counters, done, sample.total > poll);
     metrics.discoveries.add(std::move(sample));
+}
+
+/// The alias that a person has given the cluster, or the one that it keeps under a new master. Empty if the server's own counts.
+static QString fixedAlias(const KnownServers &servers, const MetadataRules &rules, const QString &clusterName,
+                          const Server &server)
+{
+    QString given = servers.marks().aliasOverride.value(clusterName);
+    const bool isByPattern = !rules.clusterNameToAlias.isEmpty() && rules.queries.clusterAlias.isEmpty();
+    if (!given.isEmpty() || !isByPattern || server.instance.replication.master.isValid())
+        return given;
+    const ClusterRecordPtr record = servers.state().recordWith(server.key());
+    const ServerPtr master = record ? servers.find(record->master) : nullptr;
+    const bool mayBeNew = master && (master->key() == server.key() ? record->epoch > 1 : !isWritableMaster(*master));
+    if (!mayBeNew || aliasByPattern(rules.clusterNameToAlias, server.key().toString()).isEmpty())
+        return {};
+    return aliasToKeep(QList{record->master} + record->members.keys(), servers.marks().clusterAlias,
+                       rules.clusterNameToAlias);
 }
 
 void Watch::handle(std::vector<ProbeDone> &all)
@@ -197,7 +217,7 @@ QList<InstanceKey> Watch::refine(const Server &before, Server &after)
         after.instance.group.primary = electedPrimary(m_servers.state(), after);
     const ServerPtr master = m_servers.find(after.instance.replication.master);
     applyMetadata(m_options.metadata, m_queryResults.value(key), master, before.clusterName,
-                  m_servers.marks().aliasOverride.value(before.clusterName), after);
+                  fixedAlias(m_servers, m_options.metadata, before.clusterName, after), after);
     findErrant(before, m_servers.find(before.instance.replication.master), master, after);
     findPast(m_servers, before, after);
     if (!after.observation.partial && !after.instance.isStalled())
@@ -227,7 +247,8 @@ void Watch::handle(QueryResultsNote &note)
         return;
     Server changed = *server;
     applyMetadata(m_options.metadata, note.results, m_servers.find(changed.instance.replication.master),
-                  changed.clusterName, m_servers.marks().aliasOverride.value(changed.clusterName), changed);
+                  changed.clusterName, fixedAlias(m_servers, m_options.metadata, changed.clusterName, changed),
+                  changed);
     m_servers.record(std::move(changed));
 }
 

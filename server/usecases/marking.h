@@ -102,6 +102,7 @@ private:
     AuditEntry audit(const Decision &decision, const About &about);
     Result<Downtime> span(const QString &owner, const QString &reason, Duration duration) const;
     Result<QList<KeyValue>> rowsThatResume(const Cluster &cluster) const;
+    Result<QList<KeyValue>> rowsThatKeepPause(const InstanceKey &forgotten) const;
     Result<std::optional<PublishedMaster>> entryOf(const Cluster &cluster, const PublishedMasters &recorded) const;
 
     Status leaveClusters(const QString &by, const QList<InstanceKey> &servers);

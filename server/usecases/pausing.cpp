@@ -5,6 +5,7 @@
 #include "model/analysis/gate.h"
 #include "model/membership/clusterrecord.h"
 #include "model/text/printable.h"
+#include "server/store/tables/clusterrecordtable.h"
 #include "server/store/tables/pausetable.h"
 #include "server/usecases/marking.h"
 
@@ -78,6 +79,25 @@ Result<QList<KeyValue>> Marking::rowsThatResume(const Cluster &cluster) const
     for (const ServerPtr &server : cluster.servers + cluster.relatives) {
         if (pauses.contains(server->key()) && (cluster.find(server->key()) || memberOf(cluster, server->key())))
             rows << PauseTable::pauseRow(server->key(), std::nullopt);
+    }
+    return rows;
+}
+
+/// The cluster of a forgotten master stays paused, whether that is discovered again or one of its replicas takes over.
+Result<QList<KeyValue>> Marking::rowsThatKeepPause(const InstanceKey &forgotten) const
+{
+    BATON_TRY(pauses, PauseTable(m_database).pauses(m_clock.wall()));
+    QList<KeyValue> rows;
+    if (!pauses.contains(forgotten))
+        return rows;
+    BATON_TRY(records, ClusterRecordTable(m_database).readAll());
+    for (const ClusterRecordPtr &record : std::as_const(records)) {
+        if (record->master != forgotten || record->members.size() < 2)
+            continue;
+        for (const auto &[key, member] : record->members.asKeyValueRange()) {
+            if (key == forgotten || member.source == forgotten)
+                rows << PauseTable::pauseRow(key, pauses.value(forgotten));
+        }
     }
     return rows;
 }

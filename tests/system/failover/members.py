@@ -4,6 +4,7 @@
 
 import json
 import pathlib
+import re
 import shutil
 
 from .. import servers
@@ -74,6 +75,39 @@ class PromotedBySql(WithDba):
             self.replaced(writer, "n2")
         new.fault("start")
         self.follow_advice("does not replicate yet")
+
+    def test_a_pause_stays_if_the_master_is_forgotten_and_discovered_again(self):
+        master = self.sb.master
+        self.await_ok()
+        self.verb(0, "pause", "shop", "--reason", "work", "--yes")
+        self.baton.api(f"forget/{master.address.replace(':', '/')}")
+        self.baton.discover("n1")
+        self.await_master(master)
+        self.await_output("has paused", "explain", "shop")
+        self.verb(0, "resume", "shop", "--yes")
+        self.await_ok()
+        self.assertFalse(self.store("SELECT 1 FROM kv_store WHERE store_key LIKE 'baton/pauses/%' AND store_value <> ''"))
+
+    def test_a_new_master_does_not_bring_the_alias_of_its_former_cluster(self):
+        old, moved, promoted = self.sb.nodes
+        self.await_ok()
+        self.baton.stop()
+        self.baton.start(ClusterNameToAlias={re.escape(old.address): "shop", re.escape(moved.address): "blog",
+                                             re.escape(promoted.address): "wiki"})
+        self.await_ok()
+        self.verb(0, "switchover", "shop", "--to", moved.address, "--yes")
+        self.assert_master_of_shop(moved)
+        moved.sql(f"SET GLOBAL read_only = ON; {self.kind.semi_sync_switch(False)}")
+        self.promote(promoted, old)
+        self.assert_master_of_shop(promoted)
+        self.follow_advice("does not replicate yet")
+
+    def assert_master_of_shop(self, master) -> None:
+        self.await_master(master)
+        self.wait(lambda: self.baton.instance(master.name)["SuggestedClusterAlias"] == "shop", LIMIT, "it suggests another alias")
+        self.baton.wait_rounds("jobs", 3)
+        self.assertEqual([(one["ClusterAlias"], one["ClusterName"]) for one in self.baton.get("clusters-info")
+                          if one["ClusterAlias"] != one["ClusterName"]], [("shop", master.address)])
 
 
 class OtherData(WithDba):

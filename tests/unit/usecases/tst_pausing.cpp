@@ -86,7 +86,7 @@ private Q_SLOTS:
         QCOMPARE(restored.paused(), QList<InstanceKey>{key("fd00::2")});
     }
 
-    void forgettingTheMasterEndsIt()
+    void forgettingAMasterWithoutOtherMembersEndsIt()
     {
         Site site;
         VERIFY_OK(InstanceTable(site.store.db()).addStubs({keyOf(u"db1"_s)}));
