@@ -10,6 +10,7 @@
 #include "server/plans/planrunner.h"
 #include "server/steps/writes/writegate.h"
 #include "server/store/tables/clusterrecordtable.h"
+#include "server/store/tables/serverrecordtable.h"
 
 namespace baton {
 
