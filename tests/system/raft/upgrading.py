@@ -24,10 +24,11 @@ REPLICATED_RECORDS = ("SELECT * FROM kv_store WHERE store_key LIKE 'baton/jobs/%
                       f"OR store_key LIKE 'baton/pauses/%' AND store_key <> '{EXPIRED_KEY}'")
 
 
-def without_plan_hash(row: tuple) -> str:
-    """Each node computes it when it stores a plan, and version 0.9.0 leaves out the moves."""
-    found = re.search(r'"hash": ?"([0-9a-f]{64})"', str(row))
-    return str(row).replace(found[1], "") if found else str(row)
+def as_all_versions_store_it(row: tuple) -> str:
+    """Each node computes a plan's hash, and version 0.9.0 leaves out the moves. Up to 0.11.0, nodes drop its cluster and epoch."""
+    text = re.sub(r'"(clusterId|epoch)": ?("\w+"|\d+), ?', "", str(row))
+    found = re.search(r'"hash": ?"([0-9a-f]{64})"', text)
+    return text.replace(found[1], "") if found else text
 
 
 class Upgrading(Grouped):
@@ -60,7 +61,7 @@ class Upgrading(Grouped):
             list(pool.map(self.baton.api, [path] * (TRAILING_ENTRIES + 100)))
 
     def assert_alike(self) -> None:
-        self.group.assert_alike(comparable=without_plan_hash)
+        self.group.assert_alike(comparable=as_all_versions_store_it)
         self.wait(lambda: len({frozenset(stored(node, REPLICATED_RECORDS)) for node in self.group.nodes}) == 1, process.HANG_LIMIT,
                   "the nodes have different records")
 
