@@ -97,8 +97,8 @@ class Lossless(Shop):
             return until in output if self.writes else examples.is_equivalent(example.output, output)
         with contextlib.suppress(TooLate):  # show() reports the difference
             self.wait(is_final, process.HANG_LIMIT, "the output does not settle")
-        if self.writes:
-            self.baton.wait_rounds("jobs", 4)
+            self.baton.wait_rounds("jobs", 4)  # the readiness follows later, and may add a line for a moment
+            self.wait(is_final, process.HANG_LIMIT, "the output does not settle")
         self.show(words, has=until, code=code)
 
 
