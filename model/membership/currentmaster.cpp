@@ -208,7 +208,8 @@ private:
             return false;
         if (member.standing == MemberStanding::Replica)
             return !member.wasWritable || !instance.replication.master.isDetached();
-        return lastStartOf(server) < member.readOnlyAt || (member.wasWritable && isSplitBrain(server, m_master));
+        // Uptime has whole seconds, so the start can seem later than a response from the first second of that run.
+        return lastStartOf(server) - 1s < member.readOnlyAt || (member.wasWritable && isSplitBrain(server, m_master));
     }
 
     /// The server at the top, if somebody has made the master a replica.
