@@ -99,12 +99,13 @@ class Page(stage.Scenario):
         self.baton.api(f"register-candidate/{self.sb.node(name).address.replace(':', '/')}/{rule}")
         self.wait(lambda: self.baton.instance(name)["PromotionRule"] == rule, process.HANG_LIMIT, "the rule is not shown")
 
-    def show(self, words: str, *, has: str = "", until: str = "", code: int = 0, omit: str = "",
+    def show(self, words: str, *, has: str = "", until: str = "", code: int = 0, omit: str = "", progress: str = "",
              answers: dict[str, str] | None = None) -> str:
         """Runs the next command of the page, which contains `words`, and returns its output.
 
         The output must contain `has`. A command that only reads is repeated until its output contains `until`, and Baton has
         read the settings of the servers. The page gets `[...]` for the lines that match the regular expression `omit`.
+        What matches `progress` is left out, because a command prints it only if the work takes long enough.
         With `answers`, the command runs on a terminal, where each is typed after its prompt.
         """
         self.assertLess(len(self.outputs), len(self.examples), f"{self.page} has no more commands")
@@ -125,7 +126,7 @@ class Page(stage.Scenario):
         self.assertEqual(status, code, f"{example.command}\n{output}")
         self.assertIn(has, output)
         self._latest_outputs[example.command] = output
-        self._record(example, shortened(output, omit))
+        self._record(example, shortened(re.sub(progress, "", output, flags=re.MULTILINE), omit))
         return output
 
     def _record(self, example: examples.Example, output: str) -> None:

@@ -11,6 +11,9 @@ from sandbox import process
 from ..page import Page, blocks_of
 from .failover import Lossless
 
+# The lines with which drain and undrain say what they are waiting for.
+DRAIN_PROGRESS = r"^shop: .*\.\n"
+
 
 class Changing(Page):
     settings = {"InstancePollSeconds": 1, "RecoverNonWriteableMaster": True}
@@ -109,5 +112,5 @@ class Drain(Lossless):
 
     def test_the_master_is_drained_and_undrained(self):
         self.set_rule("n2", "prefer")
-        self.show("drain", has="safe to switch off")
-        self.show("undrain", has="Done")
+        self.show("drain", has="safe to switch off", progress=DRAIN_PROGRESS)
+        self.show("undrain", has="Done", progress=DRAIN_PROGRESS)

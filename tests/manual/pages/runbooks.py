@@ -13,7 +13,7 @@ from sandbox.paths import cache_root
 from system import servers
 
 from ..page import blocks_of
-from .changes import BehindHaProxy
+from .changes import DRAIN_PROGRESS, BehindHaProxy
 from .failover import Lossless, OnMySql
 
 
@@ -221,7 +221,7 @@ class MasterRestarted(OnMySql):
         return super().configured() | {"RestartServerProcesses": [self.restarter.hook]}
 
     def test_a_drain_a_pause_and_a_job(self):
-        self.show("drain", has="safe to switch off")
+        self.show("drain", has="safe to switch off", progress=DRAIN_PROGRESS)
         self.succeed("baton undrain db1:3306 --yes")
         self.await_acknowledgers("n1", "n3")
         self.succeed("baton switchover shop --to db1:3306 --yes")
