@@ -56,9 +56,12 @@ StepOutcome takeBackMove(ServerJob &job, const Undoing &undoing)
         return resumeThreads(job, undoing.prior);
     if (undoing.prior.contains(u"place"))
         return released(job, [&] { return moveBackByCoordinates(job, *master, undoing.prior); });
-    // After a Fetch the threads stay stopped: undoing the step that stopped them, which came before it, starts them.
-    return released(
-        job, [&] { return pointBack(job, *master, step.kind == StepKind::Fetch ? Threads::None : step.starts); });
+    if (step.kind != StepKind::Fetch)
+        return released(job, [&] { return pointBack(job, *master, step.starts); });
+    // The threads return to their state before the fetch. If an earlier step had stopped them, its rollback starts them.
+    const StepOutcome pointed = released(job, [&] { return pointBack(job, *master, Threads::None); });
+    const Status looked = pointed.status.ok() ? job.look() : pointed.status;
+    return ended(looked.ok() ? resumeThreads(job, undoing.prior).status : looked, pointed.text);
 }
 
 /// Sets the part of semi-sync back that `master on` and the like have changed.
