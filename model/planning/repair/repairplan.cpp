@@ -141,7 +141,7 @@ std::optional<PendingRepair> remainderBelowNewMaster(const FleetSnapshot &fleet,
     // Whoever has promoted the new master may have repointed the server just before the plan stopped its threads.
     const ClusterPtr cluster = fleet.clusterOf(source->key());
     const bool isBelowAdopted =
-        cluster->record && cluster->record->isAdopted && cluster->record->master == source->key();
+        cluster->record && cluster->record->plan.isEmpty() && cluster->record->master == source->key();
     if (!repair.source
         || (!isBelowAdopted && !isPresent(*repair.source) && std::ranges::none_of(repair.interimSources, isPresent)))
         return std::nullopt;
