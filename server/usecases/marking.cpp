@@ -210,12 +210,16 @@ Status Marking::leaveClusters(const QString &by, const QList<InstanceKey> &serve
 
 Status Marking::forget(const QString &by, const InstanceKey &key)
 {
-    const QList<KeyValue> pauses = rowsThatKeepPause(key).valueOr({});
+    BATON_TRY(pauses, rowsThatKeepPause(key));
+    const auto keepPause = [&] {
+        return pauses.isEmpty() ? Status(Done{})
+                                : statusOf(m_log.submit(decision::putKeyValues(by, m_clock.wall(), pauses)));
+    };
+    BATON_CHECK(keepPause());       // the replicas get it first, so that it outlasts a crash in between
     (void)leaveClusters(by, {key}); // if that fails, so does the rest, or the leader does it
     BATON_CHECK(decide(decision::forget(by, m_clock.wall(), key), {key, {}, QStringLiteral("by: %1").arg(by)},
                        ErrorCode::NotFound));
-    if (!pauses.isEmpty())
-        BATON_CHECK(statusOf(m_log.submit(decision::putKeyValues(by, m_clock.wall(), pauses))));
+    BATON_CHECK(keepPause()); // that decision has deleted the server's own row
     // Otherwise it would be an old master again when it is discovered with another job.
     return statusOf(m_log.submit(decision::endDowntime(by, m_clock.wall(), key, kLostInRecovery.toString())));
 }
