@@ -37,6 +37,12 @@ bool hasMoreOfHistory(const Server &server, const ServerPtr &other, bool isMaste
     });
 }
 
+/// Uptime has whole seconds, so the start can seem later than a response from the first second of that run.
+bool wasReadOnlyInThisRun(const Server &server, const ClusterMember &member)
+{
+    return lastStartOf(server) - 1s < member.readOnlyAt;
+}
+
 class Members
 {
 public:
@@ -123,12 +129,16 @@ private:
         if (const std::optional<PendingRepair> &repair = server.marks.record->repair;
             repair && repair->source == InstanceKey())
             return true;
-        const ServerPtr source = m_byKey.value(server.instance.replication.master);
-        if (m_record.plan.isEmpty() || !source || source->key() != m_record.members.value(server.key()).source)
+        const InstanceKey former = m_record.members.value(server.key()).source;
+        // A candidate that has fetched replicates from its donor, and that one from the old master.
+        const ServerPtr donor = m_byKey.value(server.instance.replication.master);
+        const bool hasDonor = donor && donor->key() != former && donor->observation.valid() && donor->instance.readOnly;
+        const Replication &link = (hasDonor ? donor->instance : server.instance).replication;
+        const ServerPtr source = m_byKey.value(link.master);
+        if (m_record.plan.isEmpty() || !source || source->key() != former)
             return false;
         if (!source->observation.valid()) // a restart starts its threads again
-            return lastStartOf(server) > m_record.changed
-                && server.instance.replication.ioThread != ThreadState::Running;
+            return lastStartOf(server) > m_record.changed && link.ioThread != ThreadState::Running;
         if (source->instance.readOnly)
             return !hasMoreOfHistory(*source, m_master, true);
         return takesWrites(server) && lastStartOf(server) < m_record.changed && lastStartOf(*source) > m_record.changed;
@@ -208,8 +218,7 @@ private:
             return false;
         if (member.standing == MemberStanding::Replica)
             return !member.wasWritable || !instance.replication.master.isDetached();
-        // Uptime has whole seconds, so the start can seem later than a response from the first second of that run.
-        return lastStartOf(server) - 1s < member.readOnlyAt || (member.wasWritable && isSplitBrain(server, m_master));
+        return wasReadOnlyInThisRun(server, member) || (member.wasWritable && isSplitBrain(server, m_master));
     }
 
     /// The server at the top, if somebody has made the master a replica.
@@ -333,6 +342,21 @@ CurrentMaster currentMaster(const Cluster &tree)
     for (const ServerPtr &server : tree.servers)
         placed.members.insert(server->key(), {});
     return currentMaster(placed, tree.servers);
+}
+
+ClusterRecord withRestartedMembers(ClusterRecord record, const QList<ServerPtr> &servers,
+                                   const std::function<bool(const Server &)> &wasMadeWritable)
+{
+    for (const ServerPtr &server : servers) {
+        const ClusterMember member = record.members.value(server->key());
+        const bool isWritableAlone =
+            server->observation.valid() && !server->instance.readOnly && !server->instance.replication.master.isValid();
+        if (isWritableAlone && server->key() != record.master && member.standing != MemberStanding::Replica
+            && !member.wasWritable && lastStartOf(*server) > record.changed && !wasReadOnlyInThisRun(*server, member)
+            && wasMadeWritable(*server))
+            record.members[server->key()].readOnlyAt = server->observation.lastSeenWall;
+    }
+    return record;
 }
 
 QList<InstanceKey> missingForMajority(const Cluster &tree)

@@ -4,6 +4,8 @@
 
 #include "model/membership/clusterrecord.h"
 
+#include <functional>
+
 // Who the master is now. Whatever Baton starts, resumes or rolls back by itself asks this first.
 
 namespace baton {
@@ -45,6 +47,11 @@ CurrentMaster currentMaster(const ClusterRecord &record, const QList<ServerPtr> 
 
 /// The same for all trees of a cluster. A tree without a record is judged by its shape when it was placed.
 CurrentMaster currentMaster(const Cluster &tree);
+
+/// A member without a source may have restarted, and be writable although Baton has not seen it read-only since. Only that server
+/// knows whether it has started so, or a person has promoted it. `wasMadeWritable` asks it, and the result has that evidence.
+ClusterRecord withRestartedMembers(ClusterRecord record, const QList<ServerPtr> &servers,
+                                   const std::function<bool(const Server &)> &wasMadeWritable);
 
 /// Empty if the master and the members that confirm it are a majority of those that were replicating when it last took writes.
 /// Otherwise the voters that do not respond; or, if all do, those that have other data or a source that does not respond.

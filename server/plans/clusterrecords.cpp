@@ -6,6 +6,7 @@
 #include "model/planning/singlemaster.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/policy.h"
+#include "server/steps/writes/startupreadonly.h"
 #include "server/store/raft/storecommands.h"
 #include "server/store/tables/serverrecordtable.h"
 
@@ -148,7 +149,14 @@ static QList<ServerPtr> askMembers(ServerJobs &jobs, const ClusterRecord &record
 
 CurrentMaster askCurrentMaster(ServerJobs &jobs, const ClusterRecord &record, const InstanceKey &down)
 {
-    return currentMaster(record, askMembers(jobs, record, record.members.keys(), down));
+    const QList<ServerPtr> servers = askMembers(jobs, record, record.members.keys(), down);
+    const auto ask = [&jobs](const Server &server) {
+        const auto query = [version = server.instance.version](ServerJob &job) -> Result<bool> {
+            return wasMadeWritable(job.link, version);
+        };
+        return jobs.with<bool>(server.key(), 1s, query).valueOr(false);
+    };
+    return currentMaster(withRestartedMembers(record, servers, ask), servers);
 }
 
 Status askForMajority(ServerJobs &jobs, const ClusterRecord &record, const ServerRecord &ofMaster)

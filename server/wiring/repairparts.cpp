@@ -91,7 +91,8 @@ ClusterKeeper::Parts Services::clusterParts(const QString &nodeHost)
             nodeHost,
             [this] { (void)backendSync.catchUp({}); },
             [this](const InstanceKey &master) { dispatcher.replaced(master, false); },
-            [this](const InstanceKey &master) { recoverer.noteAsMaster(master); }};
+            [this](const InstanceKey &master) { recoverer.noteAsMaster(master); },
+            [this](const InstanceKey &server) { return quickLink(server); }};
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 

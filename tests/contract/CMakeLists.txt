@@ -20,4 +20,4 @@ target_compile_definitions(tst_contract PRIVATE BATON_TEST_EVERY_BACKEND
 # Servers in memory beside pairs of real ones, which BATON_TEST_PAIRS names (tests/sandbox/backends.py). The last class ruins them.
 baton_add_test(contract/memoryfleet
   SOURCES serverpair.cpp tst_memorysessions.cpp tst_memoryfleet.cpp
-  LINK baton_memoryfleet)
+  LINK baton_memoryfleet baton_steps)

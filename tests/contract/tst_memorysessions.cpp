@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/steps/writes/startupreadonly.h"
 #include "tests/contract/serverpair.h"
 #include "tests/support/testmain.h"
 
@@ -134,6 +135,15 @@ private Q_SLOTS:
         QVERIFY(ask(restore).startsWith(u"error 123"));
         QCOMPARE(ask(u"SET @kept = @@GLOBAL.%1, GLOBAL %1 = 1; "_s.arg(name) + query), u"1"_s);
         QCOMPARE(ask(restore + u"; "_s + query), before);
+    }
+
+    void aServerTellsThatSomebodyHasMadeItWritable()
+    {
+        const ServerVersion version = ServerVersion::parse(m_isMariaDb ? u"10.11.0-MariaDB"_s : u"8.4.0"_s);
+        QCOMPARE(ask(u"SET GLOBAL read_only = ON"_s), QString());
+        QVERIFY(!wasMadeWritable(*m_admin, version));
+        QCOMPARE(ask(u"SET GLOBAL read_only = OFF"_s), QString());
+        QVERIFY(wasMadeWritable(*m_admin, version));
     }
 
 private:

@@ -294,6 +294,9 @@ Answer alterEvent(MemoryServer &server, const QRegularExpressionMatch &asked)
     return done();
 }
 
+/// Kept among the variables, because a restart ends it.
+const QString kReadOnlyWasSet = u"read_only was set"_s;
+
 Answer selectFrom(const MemoryServer &server, const QString &items, const QString &from)
 {
     if (from == u"mysql.user" && items == u"User AS account")
@@ -304,6 +307,8 @@ Answer selectFrom(const MemoryServer &server, const QString &items, const QStrin
         return done(ResultSet({u"account"_s, u"ignores"_s}, {{u"'admin'@'%'"_s, u"1"_s}, {u"'app'@'%'"_s, u"0"_s}}));
     if (from.startsWith(u"performance_schema.replication_") && server.link.lacksRest)
         return done(row({{u"channel_name"_s, QString()}, {u"lacks_rest"_s, u"1"_s}, {u"coordinator"_s, kCoordinator}}));
+    if (items == u"1 AS made_writable" && server.variables.contains(kReadOnlyWasSet) && !server.isOn(u"read_only"_s))
+        return done(row({{u"made_writable"_s, u"1"_s}}));
     const bool isReplica = server.link.exists();
     if (from == u"mysql.slave_master_info") {
         if (server.isMariaDb())
@@ -348,6 +353,8 @@ Answer setGlobal(MemoryServer &server, const QString &name, const QString &value
     if (closes && (server.diskIsFull || (!server.waiting.isEmpty() && !server.isOn(name))))
         return waitsFor(kWaitsForCommits.toString());
     variable->second = set;
+    if (name == u"read_only")
+        server.variables[kReadOnlyWasSet] = u"ON"_s;
     if (name == u"super_read_only" && server.isOn(name))
         server.variables[u"read_only"_s] = u"ON"_s;
     if (name == u"read_only" && !server.isOn(name) && !server.isMariaDb())
@@ -485,30 +492,6 @@ Answer show(const MemoryServer &server, const Neighbours &others, const QString 
 
 } // namespace
 
-QStringList splitSql(const QString &text, QChar separator)
-{
-    QStringList parts{QString()};
-    bool quoted = false;
-    int depth = 0;
-    for (const QChar one : text) {
-        quoted = quoted != (one == u'\'');
-        depth += quoted ? 0 : int(one == u'(') - int(one == u')');
-        if (one == separator && !quoted && depth == 0)
-            parts << QString();
-        else
-            parts.last() += one;
-    }
-    for (QString &part : parts)
-        part = part.trimmed();
-    parts.removeAll(QString());
-    return parts;
-}
-
-QString unquoted(const QString &text)
-{
-    return text.startsWith(u'\'') ? text.mid(1).chopped(1).replace(u"''"_s, u"'"_s) : text;
-}
-
 qint64 unixTimeAt(Mono now)
 {
     constexpr qint64 kEpoch = 1'800'000'000;
@@ -523,12 +506,6 @@ Answer waitsFor(const QString &state)
 Error errorOf(int number, const QString &text)
 {
     return {errorCodeOf(number), text, number};
-}
-
-QStringList statementsIn(const QString &text)
-{
-    const qsizetype compound = text.indexOf(u"BEGIN NOT ATOMIC");
-    return compound < 0 ? splitSql(text, u';') : splitSql(text.left(compound), u';') << text.mid(compound);
 }
 
 Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &statement)

@@ -10,6 +10,36 @@ namespace baton::test {
 
 using namespace Qt::StringLiterals;
 
+QStringList splitSql(const QString &text, QChar separator)
+{
+    QStringList parts{QString()};
+    bool quoted = false;
+    int depth = 0;
+    for (const QChar one : text) {
+        quoted = quoted != (one == u'\'');
+        depth += quoted ? 0 : int(one == u'(') - int(one == u')');
+        if (one == separator && !quoted && depth == 0)
+            parts << QString();
+        else
+            parts.last() += one;
+    }
+    for (QString &part : parts)
+        part = part.trimmed();
+    parts.removeAll(QString());
+    return parts;
+}
+
+QString unquoted(const QString &text)
+{
+    return text.startsWith(u'\'') ? text.mid(1).chopped(1).replace(u"''"_s, u"'"_s) : text;
+}
+
+QStringList statementsIn(const QString &text)
+{
+    const qsizetype compound = text.indexOf(u"BEGIN NOT ATOMIC");
+    return compound < 0 ? splitSql(text, u';') : splitSql(text.left(compound), u';') << text.mid(compound);
+}
+
 namespace {
 
 using Value = std::optional<QString>; ///< nothing: NULL

@@ -11,6 +11,7 @@
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/failover/deadmaster.h"
+#include "model/planning/singlemaster.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/drainedservers.h"
@@ -329,6 +330,9 @@ Status rebuild(const Change &change)
         return cannotPlan(u"rebuild-unproven",
                           QStringLiteral("nothing proves that %1 needs a rebuild, so Baton does not start one"),
                           {change.name()});
+    // While nobody can write, a person may still choose this server as the master.
+    if (change.order.orderer != Orderer::Person && master->instance.readOnly)
+        BATON_CHECK(checkDetachedHaveNoMore(clusterAround(change.fleet, master->key()), *master, {master}));
     BATON_TRY(lost, nameLoss(change, master));
     BATON_TRY(donor, chooseDonor(change, master));
     BATON_CHECK(checkDonorCommits(change, *donor));

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/housekeeping/clusterkeeper.h"
 
+#include "model/membership/relatives.h"
 #include "model/membership/semisyncuse.h"
 #include "server/core/log.h"
+#include "server/steps/writes/startupreadonly.h"
 #include "server/store/recoveries/recoveryquestions.h"
 #include "server/store/tables/audittable.h"
 #include "server/store/tables/clusterrecordtable.h"
@@ -50,6 +52,7 @@ ClusterKeeper::ClusterKeeper(Parts parts, const Policy &policy)
 void ClusterKeeper::tick()
 {
     const std::lock_guard lock(m_ticking);
+    noteRestartedMembers(*m_parts.watch.fleet());
     FleetPtr fleet = m_parts.watch.fleet();
     noteUnseenMasters(*fleet);
     QList<RecordUpdates> all = recordUpdates(*fleet, m_parts.clock.wall());
@@ -79,6 +82,25 @@ void ClusterKeeper::noteUnseenMasters(const FleetSnapshot &fleet) const
             continue;
         if (const auto open = m_parts.plans.openPlans(); open.ok() && !hasOpenPromotion({{record, *record}}, *open))
             m_parts.noteMaster(master->key());
+    }
+}
+
+/// While the master takes writes, it does not matter why another member is writable.
+void ClusterKeeper::noteRestartedMembers(const FleetSnapshot &fleet) const
+{
+    const auto ask = [this](const Server &server) {
+        return wasMadeWritable(*m_parts.connect(server.key()), server.instance.version);
+    };
+    for (const ClusterRecordPtr &record : fleet.records) {
+        const ClusterPtr tree = fleet.clusterOf(record->master);
+        if (!tree || tree->relatives.isEmpty() || isWritableMaster(*tree->find(record->master)))
+            continue;
+        const RecordUpdates updates{{record, withRestartedMembers(*record, tree->relatives, ask)}};
+        if (updates.first().after == *record)
+            continue;
+        const Result<QList<Plan>> open = m_parts.plans.openPlans();
+        if (open.ok() && !hasOpenPromotion(updates, *open) && writer().store(updates).ok())
+            m_parts.showRecords();
     }
 }
 

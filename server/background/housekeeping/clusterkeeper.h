@@ -26,6 +26,7 @@ public:
         std::function<void(const InstanceKey &)>
             endFence; ///< and makes it writable again, if the fence has changed that
         std::function<void(const InstanceKey &)> noteMaster; ///< see Recoverer::noteAsMaster()
+        std::function<std::unique_ptr<Session>(const InstanceKey &)> connect;
     };
     ClusterKeeper(Parts parts, const Policy &policy);
 
@@ -37,6 +38,7 @@ public:
 private:
     ClusterRecordWriter writer() const { return {m_parts.plans, m_parts.decisions, m_parts.clock, m_parts.nodeHost}; }
     void noteUnseenMasters(const FleetSnapshot &fleet) const;
+    void noteRestartedMembers(const FleetSnapshot &fleet) const;
     Status storeAll(const QList<RecordUpdates> &all, const FleetSnapshot &fleet, const QList<Plan> &open) const;
     Status changeMaster(const ClusterRecordPtr &record) const;
 

@@ -61,6 +61,16 @@ bool startsReadOnly(Session &session, const ServerVersion &version)
     return !firstValue(session, query).isEmpty();
 }
 
+bool wasMadeWritable(Session &session, const ServerVersion &version)
+{
+    if (!version.isMariaDb() && !canPersist(version))
+        return false;
+    const QString query = version.isMariaDb()
+        ? u"SELECT 1 AS made_writable FROM information_schema.SYSTEM_VARIABLES WHERE VARIABLE_NAME = 'READ_ONLY' AND GLOBAL_VALUE = 'OFF' AND GLOBAL_VALUE_ORIGIN = 'SQL'"_s
+        : u"SELECT 1 AS made_writable FROM performance_schema.variables_info WHERE VARIABLE_NAME = 'read_only' AND @@GLOBAL.read_only = 0 AND VARIABLE_SOURCE = 'DYNAMIC'"_s;
+    return !firstValue(session, query).isEmpty();
+}
+
 QString persistReadOnly(ServerJob &job)
 {
     if (!job.instance.readOnly || !canPersist(job.instance.version) || persistedReadOnly(job.link).value_or(true))

@@ -59,6 +59,34 @@ class PromotedBySql(WithDba):
         self.await_set("n2", "n1", "n3")
         self.assertIs(self.settled(), new)
 
+    def test_a_restarted_old_master_is_fenced_unless_a_person_has_made_it_writable(self):
+        self.ends_otherwise = "n2 and n3 are down"
+        old, *others = self.sb.nodes
+        self.await_ok()
+        with self.sb.writer(rate=20) as writer:
+            writer.await_ack(0, LIMIT)
+            self.replaced(writer, "n1")
+        self.baton.kill9()
+        for node in others:
+            node.fault("kill9")
+        old.argv = [*old.argv, "--read-only=0", *([] if self.kind.family == "mariadb" else ["--super-read-only=0"])]
+        old.fault("start")
+        self.assertTrue(servers.writeable(old))
+        self.baton.start()
+        self.wait(lambda: not servers.writeable(old), LIMIT, "n1 is not fenced")
+        self.baton.kill9()
+        old.fault("kill9")
+        old.fault("start")
+        old.sql("SET GLOBAL read_only = OFF")
+        self.baton.start()
+        self.wait(lambda: self.counts_as_promoted(old), LIMIT, "n1 does not count as promoted")
+        self.baton.wait_rounds("jobs", 3)
+        self.assertTrue(servers.writeable(old))
+
+    def counts_as_promoted(self, node) -> bool:
+        record = self.cluster_record()
+        return record["master"] == node.address or record["members"][node.address].get("promoted", False)
+
     def test_a_pause_stays_with_the_cluster(self):
         old, new, replica = self.sb.nodes
         self.await_ok()

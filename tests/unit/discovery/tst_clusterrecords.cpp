@@ -188,6 +188,41 @@ private Q_SLOTS:
         QCOMPARE(f.current().state, MasterState::Changed);
     }
 
+    void aRestartedOldMasterIsAskedWhoHasMadeItWritable()
+    {
+        F f;
+        f.probe("a", {F::readOnly});
+        f.store(withPromotion(f.record("a"), u"plan"_s, F::key("b"), false, f.wall()));
+        f.probe("b", {F::reset, F::writable});
+        f.probe("c", {F::below("b")});
+        f.fail("b");
+        f.fail("c");
+        const auto ask = [&f](bool wasMadeWritable) {
+            f.store(
+                withRestartedMembers(f.record("a"), {f.find("a")}, [=](const Server &) { return wasMadeWritable; }));
+            return f.current();
+        };
+        f.probe("a", {F::writable});
+        QVERIFY2(ask(true).isSettled(), "without a restart, Baton itself may have made it writable");
+        f.restart("a");
+        QVERIFY(ask(false).isSettled());
+        QVERIFY(ask(true).mayHavePassedTo(F::key("a")));
+    }
+
+    void aCandidateThatRestartsBelowItsDonorStaysTheMaster()
+    {
+        F f;
+        f.fail("a");
+        f.probe("c", {[](Instance &one) { one.replication.ioThread = ThreadState::Stopped; }});
+        f.probe("b", {F::below("c")});
+        f.store(withPromotion(f.record("a"), u"plan"_s, F::key("b"), false, f.wall()));
+        f.restart("b");
+        f.probe("c");
+        QCOMPARE(f.current().state, MasterState::Recorded);
+        f.probe("c", {F::reset, F::writable});
+        QVERIFY(f.current("b").mayHavePassedTo(F::key("c")));
+    }
+
     void aRollbackKeepsEarlierRepairsInForce()
     {
         F f;

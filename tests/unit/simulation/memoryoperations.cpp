@@ -146,7 +146,8 @@ void MemoryLife::helpAfter(Duration time)
     const auto hasMore = [this](const auto &one) {
         return !one.second.executed.subtracted(m_world.servers.state(m_lastMaster).executed).isEmpty();
     };
-    if (hasPolicy() && time >= 40s && look().writers.isEmpty() && look().servers.contains(m_lastMaster)
+    if ((hasPolicy() || isRefusedWith(u"has lost transactions that it had sent")) && time >= 40s
+        && look().writers.isEmpty() && look().servers.contains(m_lastMaster)
         && std::ranges::any_of(look().servers, hasMore))
         (void)change(u"set-writeable"_s, m_lastMaster);
     if (time < 12s || m_service->isBackendAway() || !hasBlockers())
