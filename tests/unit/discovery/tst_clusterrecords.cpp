@@ -7,6 +7,8 @@
 #include "model/gtid/divergence.h"
 #include "model/membership/memberidentity.h"
 #include "model/membership/relatives.h"
+#include "model/planning/changes/changes.h"
+#include "model/planning/changes/rebuilding.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/singlemaster.h"
 #include "model/topology/drainedservers.h"
@@ -207,6 +209,28 @@ private Q_SLOTS:
         f.restart("a");
         QVERIFY(ask(false).isSettled());
         QVERIFY(ask(true).mayHavePassedTo(F::key("a")));
+    }
+
+    void anOldMasterWithMoreRowsIsNotRebuiltBeforeTheNewOneTakesWrites()
+    {
+        QFETCH_GLOBAL(const bool, isMariaDb);
+        F f(isMariaDb);
+        f.probe("a", {F::readOnly});
+        f.store(withPromotion(f.record("a"), u"plan"_s, F::key("b"), true, f.wall()));
+        f.probe("b", {F::reset});
+        f.probe("c", {F::below("b")});
+        f.probe("a", {f.write(1, 12)});
+        const auto refusal = [&f] {
+            Policy policy;
+            policy.hasHooksToRebuild = true;
+            const ChangeOrder order =
+                automaticOrder(Orderer::RejoinOldMaster, kRebuildCommand.toString(), F::key("a"), F::key("b"));
+            const Result<Plan> plan = planChange(*f.fleet(), order, policy);
+            return plan.ok() ? QString() : plan.error().reason.code;
+        };
+        QCOMPARE(refusal(), u"detached-has-more"_s);
+        f.probe("b", {F::writable});
+        QCOMPARE(refusal(), QString());
     }
 
     void aCandidateThatRestartsBelowItsDonorStaysTheMaster()
