@@ -22,12 +22,15 @@ static auto asLeader(auto &part)
 
 using TaskRun = std::function<void(bool leads)>;
 
-/// For a task that reads every server: in a large fleet it runs less often, unless there is news.
+/// For a task that reads every server: in a large fleet it runs less often, unless there is news or a new server. A failover would
+/// otherwise have to store the record of a new cluster first.
 static TaskRun asRoutine(const Watch &watch, const Clock &clock, TaskRun run)
 {
-    return [&watch, &clock, run = std::move(run), interval = RoutineInterval(), news = quint64(0)](bool leads) mutable {
-        const quint64 before = std::exchange(news, watch.newsCount());
-        if (interval.isDue(watch.fleet()->servers.size(), clock.now()) || news != before)
+    return [&watch, &clock, run = std::move(run), interval = RoutineInterval(),
+            seen = std::pair<quint64, qsizetype>()](bool leads) mutable {
+        const qsizetype servers = watch.fleet()->servers.size();
+        const auto before = std::exchange(seen, {watch.newsCount(), servers});
+        if (interval.isDue(servers, clock.now()) || seen != before)
             run(leads);
     };
 }
