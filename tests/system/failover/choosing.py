@@ -85,6 +85,9 @@ class Restored(Marked):
                       "the others are past the dump")
             said = self.said(1, "move-gtid", "-i", behind.address, "-d", restored.address)
             self.assertRegex(said.stderr, "has purged [0-9]+ transaction")
+            # If n3 alone received the last transaction, it would apply its relay log as the donor, and no longer be behind.
+            writer.pause()
+            self.sb.caught_up("n2", "n1")
             self.sb.fault("n1", "kill9")
             recovery = self.wait(lambda: self.successful("n1"), 40, "no recovery of n1 was successful")
         self.assertEqual({fate[0]: fate[1] for fate in self.fates(recovery["UID"])},
