@@ -234,25 +234,11 @@ Explanation explainServer(const ClusterPtr &cluster, const InstanceKey &key, con
     return told;
 }
 
-/// In a switchover, the alias passes to the new master a moment after the promotion.
-static ClusterPtr withAliasOfCluster(const ClusterPtr &home, const QList<ServerPtr> &apart, const FleetSnapshot &fleet)
-{
-    for (const ServerPtr &server : hasChosenAlias(*home) ? QList<ServerPtr>() : apart) {
-        if (const ClusterPtr tree = fleet.clusterOf(server->key()); hasChosenAlias(*tree)) {
-            Cluster named = *home;
-            named.alias = tree->alias;
-            return std::make_shared<const Cluster>(std::move(named));
-        }
-    }
-    return home;
-}
-
 Explanation explainCluster(const ClusterPtr &cluster, const FleetFacts &all)
 {
     const ClusterPtr home = homeOf(*all.fleet, cluster);
     const ClusterPtr tree = hasChosenAlias(*cluster) && !hasChosenAlias(*home) ? home : cluster;
-    const QList<ServerPtr> apart = serversApart(*all.fleet, tree);
-    return explainWithStrays(withAliasOfCluster(tree, apart, *all.fleet), apart, all);
+    return explainWithStrays(withAliasOfCluster(*all.fleet, tree), serversApart(*all.fleet, tree), all);
 }
 
 QList<Explanation> explainFleet(const FleetFacts &all)

@@ -261,9 +261,10 @@ QList<ConcernedCluster> concernedClusters(const DrainSelection &selection, const
         const InstanceKey &key = server->key();
         const bool isUnplaced = selection.kind == DrainSelection::Kind::DataCenter && !selected.contains(key)
             && server->instance.dataCenter.isEmpty();
-        const ClusterPtr cluster = selected.contains(key) || isUnplaced ? homeOf(fleet, fleet.clusterOf(key)) : nullptr;
-        if (!cluster || !cluster->master())
+        const ClusterPtr home = selected.contains(key) || isUnplaced ? homeOf(fleet, fleet.clusterOf(key)) : nullptr;
+        if (!home || !home->master())
             continue;
+        const ClusterPtr cluster = withAliasOfCluster(fleet, home);
         ConcernedCluster &concerned = byTitle[{rules::titleOf(*cluster), cluster->name}];
         concerned.cluster = cluster;
         if (!isUnplaced)

@@ -68,6 +68,18 @@ QList<ServerPtr> serversApart(const FleetSnapshot &fleet, const ClusterPtr &home
     return apart;
 }
 
+ClusterPtr withAliasOfCluster(const FleetSnapshot &fleet, const ClusterPtr &home)
+{
+    for (const ServerPtr &server : hasChosenAlias(*home) ? QList<ServerPtr>() : serversApart(fleet, home)) {
+        if (const ClusterPtr tree = fleet.clusterOf(server->key()); hasChosenAlias(*tree)) {
+            Cluster named = *home;
+            named.alias = tree->alias;
+            return std::make_shared<const Cluster>(std::move(named));
+        }
+    }
+    return home;
+}
+
 InstanceKey masterLeftBy(const Cluster &tree)
 {
     const ServerPtr root = tree.record && !tree.find(tree.record->master) ? tree.master() : nullptr;

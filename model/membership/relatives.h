@@ -26,6 +26,9 @@ ClusterPtr homeOf(const FleetSnapshot &fleet, const ClusterPtr &tree);
 /// The servers that have `home` as that, and are in other trees. Ordered by key.
 QList<ServerPtr> serversApart(const FleetSnapshot &fleet, const ClusterPtr &home);
 
+/// `home` with the alias of its cluster. In a switchover, that passes to the new master only a moment after the promotion.
+ClusterPtr withAliasOfCluster(const FleetSnapshot &fleet, const ClusterPtr &home);
+
 /// For a member whose replication was reset, and that is no master: the master of its cluster. Invalid for other trees.
 InstanceKey masterLeftBy(const Cluster &tree);
 

@@ -4,6 +4,7 @@
 #include "model/analysis/analyzer.h"
 #include "model/assessment/assess.h"
 #include "model/assessment/explaining.h"
+#include "model/drains/drainforecast.h"
 #include "model/gtid/divergence.h"
 #include "model/membership/memberidentity.h"
 #include "model/membership/relatives.h"
@@ -245,6 +246,19 @@ private Q_SLOTS:
         QCOMPARE(f.current().state, MasterState::Recorded);
         f.probe("c", {F::reset, F::writable});
         QVERIFY(f.current("b").mayHavePassedTo(F::key("c")));
+    }
+
+    void aDrainKeepsTheAliasOfItsClusterDuringTheSwitchover()
+    {
+        F f;
+        f.marks.clusterAlias.insert(u"a:3306"_s, u"shop"_s);
+        f.probe("a", {F::readOnly});
+        f.store(withPromotion(f.record("a"), u"plan"_s, F::key("b"), true, f.wall()));
+        promoteB(f);
+        const QList<ConcernedCluster> concerned = concernedClusters({.name = u"a:3306"_s}, *f.fleet());
+        QCOMPARE(concerned.size(), 1);
+        QCOMPARE(concerned.first().cluster->name, u"b:3306"_s);
+        QCOMPARE(concerned.first().cluster->alias, u"shop"_s);
     }
 
     void aRollbackKeepsEarlierRepairsInForce()
