@@ -93,7 +93,7 @@ void ClusterKeeper::noteRestartedMembers(const FleetSnapshot &fleet) const
     };
     for (const ClusterRecordPtr &record : fleet.records) {
         const ClusterPtr tree = fleet.clusterOf(record->master);
-        if (!tree || tree->relatives.isEmpty() || isWritableMaster(*tree->find(record->master)))
+        if (!tree || tree->relatives.isEmpty() || isWritableMaster(*fleet.find(record->master)))
             continue;
         const RecordUpdates updates{{record, withRestartedMembers(*record, tree->relatives, ask)}};
         if (updates.first().after == *record)
