@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/singlemaster.h"
 
+#include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
 #include "model/gtid/divergence.h"
 #include "model/membership/currentmaster.h"

@@ -4,6 +4,7 @@
 
 #include "model/analysis/receivererror.h"
 #include "model/planning/plan/planwords.h"
+#include "server/steps/replication/draining.h"
 #include "server/steps/replication/matching.h"
 #include "server/steps/replication/moving.h"
 #include "server/steps/replication/tending.h"
