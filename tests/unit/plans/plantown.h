@@ -31,7 +31,9 @@ struct PlanTown {
             facts << QStringLiteral("%1: delay %2").arg(host).arg(server.link.delay)
                   << QStringLiteral("%1: by GTID %2").arg(host).arg(server.link.usesGtid)
                   << QStringLiteral("%1: acknowledges %2").arg(host).arg(server.link.acknowledges);
-            for (const auto &[name, value] : server.variables)
+            std::map<QString, QString> variables = server.variables;
+            variables.erase(QStringLiteral("read_only was set")); // only a restart ends that
+            for (const auto &[name, value] : variables)
                 facts << QStringLiteral("%1: %2=%3").arg(host, name, value);
         }
         return facts;

@@ -248,7 +248,7 @@ private Q_SLOTS:
         QVERIFY(site.service->until([&site] { return !site.record(u"b"_s); }));
         for (const QString &host : site.world.hosts) {
             MemoryServer server = site.servers.state(host);
-            for (const QString &name : {u"read_only"_s, u"super_read_only"_s}) {
+            for (const QString &name : {u"read_only"_s, u"super_read_only"_s, u"read_only was set"_s}) {
                 server.variables.erase(name);
                 server.configured.erase(name);
             }

@@ -246,19 +246,25 @@ private Q_SLOTS:
         QCOMPARE(stage.fleet.picture(), u"a* b<a c<a"_s);
     }
 
-    /// The step that stopped them came before, and starts them when it is taken back.
-    void aReplicaThatFetchedStandsBelowItsFormerMaster()
+    /// If an earlier step has stopped them, they start when that one is rolled back.
+    void aReplicaThatFetchedGetsItsFormerSourceAndThreads()
     {
-        ServerStage stage;
-        stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.isCutOff = true; });
-        stage.fleet.write(u"a"_s, 3);
-        stage.fleet.kill(u"a"_s);
-        stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.isCutOff = false; });
-        QVERIFY(stage.run(StepKind::Fetch, u"b"_s, u"c"_s).status.ok());
-        QVERIFY(stage.undo().status.ok());
-        const MemoryServer b = stage.fleet.state(u"b"_s);
-        QCOMPARE(b.link.source.host, u"a"_s);
-        QVERIFY(b.link.stands());
+        for (const bool wasStopped : {false, true}) {
+            ServerStage stage;
+            stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.isCutOff = true; });
+            stage.fleet.write(u"a"_s, 3);
+            stage.fleet.kill(u"a"_s);
+            stage.fleet.with(u"b"_s, [wasStopped](MemoryServer &b) {
+                b.isCutOff = false;
+                b.stopReplication(wasStopped, wasStopped);
+            });
+            QVERIFY(stage.run(StepKind::Fetch, u"b"_s, u"c"_s).status.ok());
+            QVERIFY(stage.undo().status.ok());
+            const MemoryServer b = stage.fleet.state(u"b"_s);
+            QCOMPARE(b.link.source.host, u"a"_s);
+            QCOMPARE(b.link.receiver == MemoryServer::Thread::Stopped, wasStopped);
+            QCOMPARE(b.link.applier == MemoryServer::Thread::Stopped, wasStopped);
+        }
     }
 
     void whoFetchedFromLogsIsClosedAndWaitsAsBefore()
