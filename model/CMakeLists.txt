@@ -88,6 +88,8 @@ baton_add_library(baton_model
     durability/pendingrepair.cpp
     durability/runningplans.cpp
     durability/serverrecord.cpp
+    durability/connectionlimit.cpp
+    durability/sharedplaces.cpp
     durability/upkeep.cpp
     membership/clusterrecord.cpp
     membership/currentmaster.cpp

@@ -35,7 +35,9 @@ MasterFailures masterFailures(const FleetSnapshot &fleet, const QList<Recovery> 
     for (const Recovery &failover : failovers) {
         const ServerPtr old = fleet.find(failover.oldMaster);
         const Wall seen = old ? old->observation.lastSeenWall : Wall{};
-        if (!failover.wasPlanned() && failover.acknowledgedComment != kDrillTag
+        // A switchover is marked as planned only at its end.
+        const bool isSwitching = failover.end == Wall{} && old && old->observation.valid() && !writeTroubleOf(*old);
+        if (!failover.wasPlanned() && !isSwitching && failover.acknowledgedComment != kDrillTag
             && !(old && isDrilled(*old, failover.start)))
             failures.insert(failover.oldMaster, seen == Wall{} ? failover.start : std::min(seen, failover.start));
     }

@@ -46,6 +46,8 @@ constexpr bool isRelayLogError(int number)
     return std::find(kNumbers.begin(), kNumbers.end(), number) != kNumbers.end();
 }
 
+constexpr int kTooManyConnections = 1040;
+
 /// The plugin that logs a receiver in has failed, after the master had asked for its account (CR_AUTH_PLUGIN_ERR).
 constexpr int kAuthenticationFailed = 2061;
 

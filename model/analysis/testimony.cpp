@@ -181,7 +181,7 @@ Mono lifeSign(const Server &replica, const Loss &loss)
         sign = seen.receivedLast;
     if (seen.testAnswered >= loss.since)
         sign = std::max(sign, seen.testAnswered);
-    return sign != kNever && loss.now - sign <= loss.policy.lifeLasts ? sign : kNever;
+    return sign != kNever && loss.now - sign <= loss.signLasts ? sign : kNever;
 }
 
 Word wordOfError(Word word, const Loss &loss)
@@ -317,6 +317,12 @@ Loss lossOf(const Cluster &cluster, const Server &master, const EvidencePolicy &
         // Progress counts only while the receiver runs: on MariaDB positions may change just because it reconnects.
         if (linkOf(*replica).ioThread == ThreadState::Running && !isOpenTest(*replica, loss))
             loss.heard = std::max(loss.heard, seen.receivedLast);
+    }
+    // Under a durability policy, a test only delays commits for a moment, so Baton need not wait for a heartbeat.
+    if (durabilityOf(master) && loss.since != kNever) {
+        constexpr Duration kSilence = 4s;
+        loss.signLasts = std::min(kSilence, policy.lifeLasts);
+        loss.policy.testPause = std::min(policy.testPause, std::max(kSilence, (now - loss.since) / 4));
     }
     loss.isNameGoneForAll = unresolved >= 2 && !isHeard;
     return loss;

@@ -16,6 +16,7 @@ struct Loss {
     Mono heard = kNever; ///< when this Baton or a replica last certainly heard it
     /// Two or more replicas cannot resolve its name, and no replica has heard it since Baton lost it.
     bool isNameGoneForAll = false;
+    Duration signLasts = policy.lifeLasts; ///< how long a replica that has heard the master testifies that it lives
 };
 
 /// A replica's testimony, and how it counts beside that of the others.

@@ -123,7 +123,7 @@ QList<ServerPtr> acknowledgersAmong(QList<ServerPtr> servers, const Server &mast
                                     const Policy &policy)
 {
     servers.removeIf([&master](const ServerPtr &one) { return !receivesFrom(*one, master.key()); });
-    return chooseAcknowledgers(servers, master, record, policy);
+    return bestAcknowledgers(servers, master, record, policy);
 }
 
 QList<ServerPtr> sharedServers(const ServersByKey &servers)
@@ -147,8 +147,6 @@ void keepPolicy(ServersByKey &servers, Server &master, const Cluster &before, co
                               &Server::key))
         return;
     DurabilityRecord next = recordForSuccessor(*record, master, chosen);
-    for (const ServerPtr &replica : chosen) // one that has just started is confirmed a moment later
-        next.replicas[replica->key()].startedAt = replica->instance.startedAt;
     for (Server &server : servers) {
         server.instance.semiSync.replicaEnabled = next.replicas.contains(server.key());
         server.observation.discardedGtids.clear();

@@ -3,6 +3,8 @@
 //
 // The problems that stop a recovery, now or at the master's next failure, or that make it lose writes.
 #include "model/assessment/problemrules.h"
+#include "model/durability/lastcommit.h"
+#include "model/durability/sharedplaces.h"
 #include "model/gtid/transactions.h"
 #include "model/readiness/clusterstatement.h"
 #include "model/text/quotedtext.h"
@@ -192,6 +194,18 @@ void addProtection(const Explanation &told, const InstanceKey &master, Found &fo
     (needsReplica ? found.withoutReplicas : found.independent) << problem;
 }
 
+void addSharedPlaces(const Cluster &cluster, const Server &master, Found &found)
+{
+    constexpr std::array<QStringView, 3> kCodes{u"shares-host", u"shares-environment", u"shares-data-center"};
+    for (const SharedPlace &place : sharedPlacesOf(cluster, master)) {
+        if (place.isRuledOut)
+            found.independent.append({ClusterState::Warning,
+                                      {kCodes.at(size_t(place.kind)), {place.name, serverNames(place.replicas)}},
+                                      {master.key()},
+                                      {u"acknowledge-elsewhere"}});
+    }
+}
+
 /// Null for a blocker or a warning that does not lie in the servers.
 const ServerProblem *originOf(const Readiness &readiness, const QString &why)
 {
@@ -240,6 +254,7 @@ void addBlockers(const Explanation &told, const OpenItems &history, Found &found
     if (!told.readiness || !master || !master->observation.valid())
         return; // once the master has failed, the forecast is of no use
     addProtection(told, master->key(), found);
+    addSharedPlaces(*told.cluster, *master, found);
     addForecast({*told.cluster, master, false, history.blocking}, *told.readiness, reported, found);
     addRisks(told, found);
 }

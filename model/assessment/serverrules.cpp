@@ -259,7 +259,11 @@ void addMembers(const Explanation &told, Found &found)
         if (server->observation.valid() && instance.offlineMode)
             found.independent << warningAbout(*server, u"offline-mode");
         if (server->observation.valid() && instance.isAtConnectionLimit)
-            found.independent << warningAbout(*server, u"connection-limit", {}, {u"free-connections"});
+            found.independent << warningAbout(*server, u"connection-limit", {},
+                                              {durabilityOf(*server) && instance.commits.waiting > 0
+                                                       && server->observation.unacknowledgedSince != kNever
+                                                   ? u"spare-waiting-commits"
+                                                   : u"free-connections"});
         if (server->observation.valid() && !instance.group.name.isEmpty() && instance.group.memberState != u"ONLINE")
             found.independent << warningAbout(*server, u"member-not-online", {instance.group.memberState});
     }

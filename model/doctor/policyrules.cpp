@@ -5,6 +5,7 @@
 #include "model/doctor/subject.h"
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
+#include "model/durability/sharedplaces.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -137,6 +138,53 @@ Verdict dataCenters(const Subject &s)
             .arg(s.instance.dataCenter),
         QStringLiteral(
             "Set DurabilityAcrossDataCenters. Each commit then waits for a round trip to another data centre."),
+        CheckSeverity::Info};
+}
+
+Verdict failureDomain(const Subject &s)
+{
+    const auto isElsewhere = [&s](const ServerPtr &one) { return isRemote(*one, s.server); };
+    QList<SharedPlace> places = s.isMaster ? sharedPlacesOf(s.all.cluster, s.server) : QList<SharedPlace>();
+    places.removeIf([&](const SharedPlace &one) { // dataCenters() reports these
+        return one.kind == SharedPlace::Kind::DataCenter
+            && (one.isRuledOut || std::ranges::any_of(s.all.cluster.servers, isElsewhere));
+    });
+    if (places.isEmpty())
+        return {};
+    const auto ruledOut = std::ranges::find(places, true, &SharedPlace::isRuledOut);
+    if (ruledOut != places.end())
+        return Advice{toText(*ruledOut),
+                      textOnly(QStringLiteral(
+                          "Start or repair a replica that runs elsewhere, and move it directly below the master."))};
+    return Advice{
+        toText(places.first()),
+        textOnly(QStringLiteral("To survive that, run a replica elsewhere, and set %1.")
+                     .arg(places.first().kind == SharedPlace::Kind::DataCenter ? u"DurabilityAcrossDataCenters"_s
+                                                                               : u"DurabilityFailureDomain"_s)),
+        CheckSeverity::Info};
+}
+
+Verdict singleAcknowledger(const Subject &s)
+{
+    const Protection &protection = s.all.protection;
+    if (!s.isMaster || protection.state != ProtectionState::Protected || protection.acknowledgers.size() != 1)
+        return {};
+    return Advice{QStringLiteral("Only %1 acknowledges, so commits wait if it fails.")
+                      .arg(protection.acknowledgers.first().toString()),
+                  textOnly(QStringLiteral("Add a replica, or repair one.")), CheckSeverity::Info};
+}
+
+Verdict waitCount(const Subject &s)
+{
+    const DurabilityRecord *record = durabilityOf(s.server);
+    const int count = record ? record->formerSettings.waitCount : s.instance.semiSync.waitForReplicaCount;
+    if (!s.isMaster || !s.all.isManaged || count <= kPolicySemiSync.waitCount)
+        return {};
+    return Advice{
+        QStringLiteral(
+            "Its semi-sync was set to wait for %1 replicas. Under the durability policy, a commit waits for one.")
+            .arg(count),
+        textOnly(QStringLiteral("To keep that number, set Durability to unmanaged for this cluster.")),
         CheckSeverity::Info};
 }
 

@@ -115,7 +115,7 @@ Remedy tighten(const Subject &s, Subject::Assignments assignments)
 Remedy semiSyncOptions(const Subject &s, const Subject::Assignments &wanted)
 {
     Remedy remedy = installing(s);
-    if (s.instance.replication.sqlDelay > 0)
+    if (s.instance.replication.sqlDelay > 0 && !s.all.isManaged)
         remedy.statements.append(
             {CureStage::OwnMyCnf,
              (s.instance.version.isMariaDb() ? QString() : u"loose_"_s) + spelt(s, kReplicaEnabled) + u"=OFF"_s});
@@ -128,35 +128,20 @@ Remedy semiSyncOptions(const Subject &s, const Subject::Assignments &wanted)
     return remedy;
 }
 
-/// Across data centres, the replicas beside the master are outside its record. They must not begin to acknowledge by themselves.
-bool isAcrossDataCenters(const Subject &s)
-{
-    return configuredDurability(s.all.cluster, s.all.policy).acrossDataCenters;
-}
-
-/// Whether my.cnf, which is the same for all servers, should enable the replica side under a policy.
-bool startsAcknowledging(const Subject &s)
-{
-    return !isAcrossDataCenters(s) && std::ranges::none_of(s.all.cluster.servers, [](const ServerPtr &one) {
-        return truncatesAsSemiSyncReplica(one->instance.version);
-    });
-}
-
-/// Under a policy, Baton sets every other semi-sync variable itself.
+/// Under a policy, Baton sets every semi-sync variable itself. Across data centres, the replicas beside the master are always outside its record.
 Verdict restartUnderPolicy(const Subject &s)
 {
-    if (!startsAcknowledging(s)) {
-        if (!isAcrossDataCenters(s) || s.config.variables.value(kReplicaEnabled).atStart != u"ON"_s)
-            return {};
+    if (s.config.variables.value(kReplicaEnabled).atStart != u"ON"_s || truncatesAsSemiSyncReplica(s.instance.version))
+        return {}; // semiSyncRecovery() has the same remedy
+    if (configuredDurability(s.all.cluster, s.all.policy).acrossDataCenters)
         return Advice{
             QStringLiteral(
                 "If it restarts while its data centre is cut off, it lets a replaced master there complete commits."),
             s.setAtStart(kReplicaEnabled, u"OFF"_s)};
-    }
-    if (s.instance.replication.sqlDelay > 0 || s.config.variables.value(kReplicaEnabled).atStart != u"OFF"_s)
-        return {};
-    return Advice{QStringLiteral("After a restart it acknowledges only once Baton has enabled its semi-sync again."),
-                  s.setAtStart(kReplicaEnabled, u"ON"_s), CheckSeverity::Info};
+    return Advice{
+        QStringLiteral(
+            "After a restart it acknowledges before Baton has recorded it. If the master fails just then, the failover may be refused or lose commits."),
+        s.setAtStart(kReplicaEnabled, u"OFF"_s), CheckSeverity::Info};
 }
 
 Advice setAtRunTime(const Subject &s, const QString &name)
@@ -175,8 +160,7 @@ QString enableSemiSync(const Subject &s)
 
 Remedy semiSyncUnderPolicy(const Subject &s)
 {
-    return semiSyncOptions(
-        s, {{kMasterEnabled, u"OFF"_s}, {kReplicaEnabled, startsAcknowledging(s) ? u"ON"_s : u"OFF"_s}});
+    return semiSyncOptions(s, {{kMasterEnabled, u"OFF"_s}, {kReplicaEnabled, u"OFF"_s}});
 }
 
 Remedy losslessSemiSync(const Subject &s)
@@ -355,6 +339,19 @@ Verdict semiSyncStall(const Subject &s)
         QStringLiteral(
             "It is configured as a semi-sync master without replicas, so its SQL thread can stall until the semi-sync timeout."),
         s.set(kMasterEnabled, u"OFF"_s)};
+}
+
+Verdict threadPool(const Subject &s)
+{
+    constexpr qint64 kStallLimitMs = 10;
+    const QString limit = u"thread_pool_stall_limit"_s;
+    if (s.config.value(u"thread_handling"_s).toLower() != u"pool-of-threads"
+        || !(s.all.isManaged || s.all.master.semiSync.masterEnabled) || s.config.number(limit) <= kStallLimitMs)
+        return {};
+    return Advice{
+        QStringLiteral(
+            "As master, its waiting commits occupy the thread pool, which grows so slowly that replicas and Baton may need minutes to end the wait."),
+        s.set(limit, QString::number(kStallLimitMs))};
 }
 
 Verdict semiSyncRestart(const Subject &s)

@@ -113,6 +113,9 @@ Verdict unsavedRebuild(const Subject &s);
 // policyrules.cpp
 Verdict durability(const Subject &s);
 Verdict dataCenters(const Subject &s);
+Verdict failureDomain(const Subject &s);
+Verdict singleAcknowledger(const Subject &s);
+Verdict waitCount(const Subject &s);
 
 // semisyncrules.cpp
 /// The part of one server in semi-sync that a durability policy does not set itself.
@@ -128,6 +131,7 @@ Verdict semiSyncWaitPoint(const Subject &s);
 Verdict semiSyncTimeout(const Subject &s);
 Verdict lossLimit(const Subject &s);
 Verdict semiSyncStall(const Subject &s);
+Verdict threadPool(const Subject &s);
 Verdict semiSyncRestart(const Subject &s);
 Verdict semiSyncDelayed(const Subject &s);
 Verdict semiSyncRecovery(const Subject &s);

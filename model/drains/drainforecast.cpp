@@ -5,6 +5,7 @@
 #include "model/assessment/afterplan.h"
 #include "model/assessment/problemrules.h"
 #include "model/durability/eligibility.h"
+#include "model/durability/upkeep.h"
 #include "model/membership/relatives.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/failover/deadmaster.h"
@@ -226,11 +227,8 @@ private:
         for (const InstanceKey &key : std::as_const(m_result.servers)) {
             const ServerPtr server = after->find(key);
             // SET PERSIST is no remedy, because MySQL applies the value only after the IO thread has started.
-            if (server && hasSemiSyncSource(*after, *server)) {
-                const QString variable = server->instance.semiSync.sourceWords ? u"rpl_semi_sync_replica_enabled"_s
-                                                                               : u"rpl_semi_sync_slave_enabled"_s;
-                m_result.notes.append({u"drain-my-cnf", {key.toString(), variable}});
-            }
+            if (server && hasSemiSyncSource(*after, *server) && !server->observation.past.startsWithoutReplicaSide)
+                m_result.notes.append({u"drain-my-cnf", {key.toString(), replicaSideOf(server->instance)}});
             if (server && server->observation.past.startsWritable)
                 m_result.notes.append({u"drain-starts-writable", {key.toString()}});
             else if (server && key == m_before->master()->key())

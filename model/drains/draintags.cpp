@@ -16,6 +16,7 @@ constexpr QStringView kDrainHolder = u"drain";
 struct WantedTags {
     bool isDrained = false, isUndrained = false;
     bool isReady = false;
+    bool wasCalledSafe = false;
     bool isMaster = false;
     bool waitsForJob = false; ///< the job needs the server as it is
     bool isUnprotected = false;
@@ -28,8 +29,10 @@ QHash<InstanceKey, WantedTags> wantedTags(const QList<DrainStatus> &drains, cons
     for (const DrainStatus &status : drains) {
         const Drain &drain = status.drain;
         for (const InstanceKey &key :
-             drain.ended == Wall{} ? selectedServers(drain.selection, fleet) : QSet<InstanceKey>())
+             drain.ended == Wall{} ? selectedServers(drain.selection, fleet) : QSet<InstanceKey>()) {
             (drain.isInForce() ? wanted[key].isDrained : wanted[key].isUndrained) = true;
+            wanted[key].wasCalledSafe |= drain.wasSafe;
+        }
         for (const DrainedCluster &cluster : drain.isInForce() ? status.clusters : QList<DrainedCluster>()) {
             const ClusterPtr tree = fleet.clusters.value(cluster.name);
             for (const InstanceKey &key : cluster.servers) {
@@ -55,7 +58,9 @@ DrainPhase nextPhase(const Server &server, const WantedTags &wanted)
             : DrainPhase::None;
     if (wanted.waitsForJob && !isInDrain(server))
         return drainPhaseOf(server);
-    return !wanted.isMaster && (wanted.isReady || mayBeSwitchedOff(server)) ? DrainPhase::Safe : DrainPhase::Draining;
+    // The tag is set one round before anybody is told. If that round fails, the server may be needed again.
+    const bool mayBeOff = wanted.isReady || (wanted.wasCalledSafe && mayBeSwitchedOff(server));
+    return !wanted.isMaster && mayBeOff ? DrainPhase::Safe : DrainPhase::Draining;
 }
 
 /// It stays until the cluster's master is in that data centre again.

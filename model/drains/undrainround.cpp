@@ -52,8 +52,7 @@ bool awaitsPolicy(const Cluster &cluster, const Server &replica, const Policy &p
     const DurabilityRecord *record = durabilityOf(*master);
     if (!record || replica.instance.replication.master != master->key())
         return false;
-    if (replica.instance.semiSync.replicaEnabled
-        && !isSameRun(record->replicas.value(replica.key()).startedAt, replica.instance.startedAt))
+    if (replica.instance.semiSync.replicaEnabled && !isSameRun(record->replicas.value(replica.key()), replica.instance))
         return true;
     const Protection protection = protectionOf(cluster, *master, policy);
     return (record->phase != DurabilityPhase::Protected || (protection.blocksFailover && protection.remedy.isEmpty()))

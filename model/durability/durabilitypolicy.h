@@ -16,6 +16,12 @@ enum class DurabilityPolicy { Unmanaged, Lossless, Strict };
 QString toString(DurabilityPolicy policy);
 std::optional<DurabilityPolicy> parseDurabilityPolicy(const QString &text);
 
+/// The values of the key DurabilityFailureDomain: what may fail together with the master, from the smallest to the largest.
+enum class FailureDomain { Server, Host, Environment };
+
+QString toString(FailureDomain domain);
+std::optional<FailureDomain> parseFailureDomain(const QString &text);
+
 /// The keys whose names begin with Durability. A value for all clusters has the filter `*`.
 struct DurabilitySettings {
     QMap<QString, DurabilityPolicy> byFilter; ///< see clusterMatches()
@@ -23,8 +29,9 @@ struct DurabilitySettings {
 
     /// DurabilityAloneAfterSeconds. After this long without an acknowledgement, other replicas take over, or the master goes on alone.
     std::chrono::seconds aloneAfter{3};
+    QMap<QString, FailureDomain> failureDomains{}; ///< by cluster filter
 
-    /// Differs whenever one of the first two keys does. Stored.
+    /// Differs whenever one of the keys with cluster filters does. Stored.
     QString digest() const;
 };
 

@@ -3,7 +3,9 @@
 #include "model/durability/eligibility.h"
 
 #include "model/gtid/transactions.h"
+#include "model/planning/claims.h"
 #include "model/topology/drainedservers.h"
+#include "model/topology/skippedtransactions.h"
 #include "model/topology/stalledreplicas.h"
 
 namespace baton {
@@ -16,11 +18,19 @@ ConfiguredDurability configuredDurability(const Cluster &cluster, const Policy &
     const auto matches = [&cluster](const QStringList &filters) {
         return clusterMatches(filters, cluster.name, cluster.alias, cluster.formerNames);
     };
-    ConfiguredDurability found{settings.byFilter.value(u"*"_s), false, matches(settings.acrossDataCenters)};
-    for (const auto &[filter, value] : settings.byFilter.asKeyValueRange()) {
-        if (filter != u"*" && matches({filter}))
-            found.policy = std::exchange(found.isNamed, true) ? std::max(found.policy, value) : value;
-    }
+    const auto named = [&matches]<typename Value>(const QMap<QString, Value> &byFilter) {
+        std::optional<Value> strictest;
+        for (const auto &[filter, value] : byFilter.asKeyValueRange()) {
+            if (filter != u"*" && matches({filter}))
+                strictest = std::max(strictest.value_or(value), value);
+        }
+        return strictest;
+    };
+    const std::optional<DurabilityPolicy> own = named(settings.byFilter);
+    ConfiguredDurability found{own.value_or(settings.byFilter.value(u"*"_s)), own.has_value(),
+                               matches(settings.acrossDataCenters), named(settings.failureDomains)};
+    if (!found.failureDomain && settings.failureDomains.contains(u"*"_s))
+        found.failureDomain = settings.failureDomains.value(u"*"_s);
     return found;
 }
 
@@ -118,16 +128,44 @@ bool mayAcknowledge(const Server &replica, const Server &master, const Durabilit
         && (!needsRemote || isRemote(replica, master));
 }
 
-QList<ServerPtr> chooseAcknowledgers(QList<ServerPtr> replicas, const Server &master, const DurabilityRecord &record,
-                                     const Policy &policy)
+bool isLeaving(const Server &replica)
 {
-    replicas.removeIf([&](const ServerPtr &replica) { return !mayAcknowledge(*replica, master, record, policy); });
-    const auto isDrained = [](const ServerPtr &replica) { return isInDrain(*replica); };
-    if (!std::ranges::all_of(replicas, isDrained))
-        replicas.removeIf(isDrained);
-    const auto isLocal = [&master](const ServerPtr &replica) { return !isRemote(*replica, master); };
-    if (record.acrossDataCenters && !std::ranges::all_of(replicas, isLocal))
-        replicas.removeIf(isLocal);
+    return isInDrain(replica) || !claimHolder(replica, ClaimKind::Restart).isEmpty();
+}
+
+bool isOnSameHost(const Server &one, const Server &other)
+{
+    const auto addressOf = [](const Server &server) {
+        return server.observation.address.isEmpty() ? server.key().host : server.observation.address;
+    };
+    return one.key().host == other.key().host || addressOf(one) == addressOf(other);
+}
+
+AcknowledgerRank acknowledgerRank(const Server &replica, const Server &master, const DurabilityRecord &record,
+                                  const Policy &policy)
+{
+    if (!mayAcknowledge(replica, master, record, policy))
+        return kBarred;
+    const QString &own = replica.instance.physicalEnvironment, &masters = master.instance.physicalEnvironment;
+    const bool isApart = isRemote(replica, master) || (!own.isEmpty() && !masters.isEmpty() && own != masters);
+    const bool isBeside = isOnSameHost(replica, master);
+    // Binlog filters are often on all servers, so they must not leave the master without replicas.
+    return {.isLeaving = isLeaving(replica),
+            .sharesDataCenter = record.acrossDataCenters && !isRemote(replica, master),
+            .sharesEnvironment = record.failureDomain >= FailureDomain::Environment && !isApart,
+            .sharesHost = record.failureDomain >= FailureDomain::Host && isBeside,
+            .isUnhealthy =
+                !keepsUp(replica, policy.reasonableLagSeconds) || hasServerFilters(replica) || hasSkipped(replica)};
+}
+
+QList<ServerPtr> bestAcknowledgers(QList<ServerPtr> replicas, const Server &master, const DurabilityRecord &record,
+                                   const Policy &policy)
+{
+    const auto rankOf = [&](const ServerPtr &one) { return acknowledgerRank(*one, master, record, policy); };
+    AcknowledgerRank lowest = kBarred;
+    for (const ServerPtr &replica : std::as_const(replicas))
+        lowest = std::min(lowest, rankOf(replica));
+    replicas.removeIf([&](const ServerPtr &one) { return lowest.isBarred || rankOf(one) != lowest; });
     return replicas;
 }
 

@@ -14,9 +14,10 @@ struct ConfiguredDurability {
     DurabilityPolicy policy = DurabilityPolicy::Unmanaged;
     bool isNamed = false; ///< a filter other than `*` matches
     bool acrossDataCenters = false;
+    std::optional<FailureDomain> failureDomain{}; ///< nothing if no filter matches
 };
 
-/// A filter that names the cluster wins over `*`. Of several such filters, the strictest policy wins.
+/// A filter that names the cluster wins over `*`. Of several such filters, the strictest value wins.
 ConfiguredDurability configuredDurability(const Cluster &cluster, const Policy &policy);
 
 /// Why the cluster of this master cannot have a policy at all; empty if it can.
@@ -40,9 +41,34 @@ bool isAcknowledging(const Server &replica);
 /// Whether the policy lets the replica acknowledge for this master at all.
 bool mayAcknowledge(const Server &replica, const Server &master, const DurabilityRecord &record, const Policy &policy);
 
-/// Those of `replicas` that are to acknowledge for a new master.
-QList<ServerPtr> chooseAcknowledgers(QList<ServerPtr> replicas, const Server &master, const DurabilityRecord &record,
-                                     const Policy &policy);
+/// Whether it is draining, or a job is about to restart it or has just done so.
+bool isLeaving(const Server &replica);
+
+/// By name, or by the address at which both have responded.
+bool isOnSameHost(const Server &one, const Server &other);
+
+/// Of the replicas that work, only those of the lowest rank acknowledge. The members are compared in this order. A place counts only
+/// if the configuration asks for it, and then an unknown one counts as the master's.
+struct AcknowledgerRank {
+    bool isBarred = false; ///< it does not acknowledge, whatever the other ranks are
+    bool isLeaving = false;
+    bool sharesDataCenter = false;
+    bool sharesEnvironment = false;
+    bool sharesHost = false;
+    bool isUnhealthy = false;
+
+    /// Whether it may go down together with the master, or before it.
+    bool isLastResort() const { return isLeaving || sharesDataCenter || sharesEnvironment || sharesHost; }
+    auto operator<=>(const AcknowledgerRank &) const = default;
+};
+constexpr AcknowledgerRank kBarred{true};
+
+AcknowledgerRank acknowledgerRank(const Server &replica, const Server &master, const DurabilityRecord &record,
+                                  const Policy &policy);
+
+/// Those of `replicas` that have the lowest rank, unless they are barred.
+QList<ServerPtr> bestAcknowledgers(QList<ServerPtr> replicas, const Server &master, const DurabilityRecord &record,
+                                   const Policy &policy);
 
 /// Whether it leaves out transactions by a setting that its replica status does not show.
 bool hasServerFilters(const Server &replica);

@@ -16,27 +16,28 @@ namespace {
 
 // ---- Under a policy: the record names the holders.
 
-/// Whether a reachable replica of the record still has everything that it has acknowledged, or the record requires that anyway.
-bool isIntact(const Server &replica, const DurabilityRecord &record, const InstanceKey &master)
+/// The list of `last` to which a recorded server belongs. `replica` may be null.
+QList<InstanceKey> &listOf(const ServerPtr &replica, const DurabilityRecord &record, const InstanceKey &master,
+                           LastCommit &last)
 {
-    const Instance &instance = replica.instance;
-    const AckReplica recorded = record.replicas.value(replica.key());
-    const bool keptAtRestart = recorded.startedAt != 0 && instance.crashSafety.keepsRelayLog;
-    if (instance.serverId != recorded.serverId || !(isSameRun(recorded.startedAt, instance.startedAt) || keptAtRestart))
-        return false;
-    return instance.replication.master == master ? !hasDiscardedCommits(replica, record) : recorded.mayHaveMoved;
+    if (!replica || !replica->observation.valid())
+        return last.unreachable;
+    const Instance &instance = replica->instance;
+    const AckReplica recorded = record.replicas.value(replica->key());
+    const bool keptAtRestart =
+        recorded.startedAt != 0 && instance.crashSafety.keepsRelayLog && instance.serverId == recorded.serverId;
+    if (!isSameRun(recorded, instance) && !keptAtRestart)
+        return last.discarded;
+    if (instance.replication.master == master)
+        return hasDiscardedCommits(*replica, record) ? last.discarded : last.intact;
+    return recorded.mayHaveMoved ? last.departed : last.discarded;
 }
 
-/// Sorts the recorded replicas, and the reachable ones that can acknowledge although they are not recorded yet.
+/// Sorts the recorded servers, and the reachable replicas that can acknowledge although they are not recorded yet.
 void sortRecordedHolders(const Cluster &cluster, const Server &master, const DurabilityRecord &record, LastCommit &last)
 {
-    for (const InstanceKey &key : record.replicas.keys()) {
-        const ServerPtr replica = cluster.find(key);
-        if (!replica || !replica->observation.valid())
-            last.unreachable << key;
-        else
-            (isIntact(*replica, record, master.key()) ? last.intact : last.discarded) << key;
-    }
+    for (const InstanceKey &key : record.replicas.keys())
+        listOf(findMember(cluster, key), record, master.key(), last) << key;
     for (const ServerPtr &replica : cluster.replicasOf(master.key())) {
         const SemiSync &semiSync = replica->instance.semiSync;
         if (!record.replicas.contains(replica->key()) && replica->observation.valid()
@@ -140,10 +141,11 @@ LastCommit recordedLastCommit(const Cluster &cluster, const Server &master, cons
     sortRecordedHolders(cluster, master, record, last);
     const QString name = master.key().toString();
     const LossReason ofGtids = gtidDoubt(cluster, master, record, last);
-    last.risk = masterDoubt(master, record, last.intact.size() + last.unreachable.size() + last.discarded.size());
+    last.risk = masterDoubt(
+        master, record, last.intact.size() + last.departed.size() + last.unreachable.size() + last.discarded.size());
     last.allowsSecondMaster = !last.risk.text.isEmpty() || !last.unreachable.isEmpty();
     last.remedy = u"Bring %1 back"_s.arg(name);
-    const auto isMember = [&cluster](const InstanceKey &key) { return cluster.find(key) != nullptr; };
+    const auto isMember = [&cluster](const InstanceKey &key) { return findMember(cluster, key) != nullptr; };
     if (last.risk.text.isEmpty() && !last.discarded.isEmpty()) {
         last.risk = {
             u"relay-log-lost",
@@ -354,6 +356,13 @@ bool isRelayLogElsewhere(const FleetSnapshot &fleet, const InstanceKey &master, 
     return others.isEmpty() || std::ranges::any_of(others, [&](const ServerPtr &one) {
                return one->observation.valid() && countMissing(receivedBy(*one, replicas, source.get()), needed) == 0;
            });
+}
+
+ServerPtr findMember(const Cluster &cluster, const InstanceKey &key)
+{
+    const auto relative = std::ranges::find(cluster.relatives, key, &Server::key);
+    const ServerPtr inTree = cluster.find(key);
+    return inTree || relative == cluster.relatives.cend() ? inTree : *relative;
 }
 
 QString serverNames(const QList<InstanceKey> &keys)

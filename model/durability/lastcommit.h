@@ -31,6 +31,9 @@ struct LastCommit {
     QString doubt{};   ///< why a failover may lose more than Baton can count; empty if it is proven that it does not
 
     // Under a policy.
+    /// Recorded servers that Baton has taken from the master, or has yet to attach. They hold nothing that the record does not require,
+    /// provided that no earlier request attaches them.
+    QList<InstanceKey> departed{};
     QString remedy{};                ///< names the server whose return would end the doubt
     bool allowsSecondMaster = false; ///< the master may still be able to complete commits after a failover
     Received needed{};               ///< what a new master must have
@@ -59,6 +62,9 @@ QString toGtidText(const Received &received);
 
 /// What a replica has received, without its errant transactions. Nothing if it cannot be told by GTID. `master` may be null.
 std::optional<Received> receivedByGtid(const Server &replica, const QList<ServerPtr> &siblings, const Server *master);
+
+/// Also finds a server that is detached from the cluster's tree; null for any other.
+ServerPtr findMember(const Cluster &cluster, const InstanceKey &key);
 
 /// `db2:3306, db3:3306`
 QString serverNames(const QList<InstanceKey> &keys);

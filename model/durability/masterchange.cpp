@@ -3,7 +3,6 @@
 #include "model/durability/masterchange.h"
 
 #include "model/durability/lastcommit.h"
-#include "model/durability/upkeep.h"
 #include "model/planning/repair/repairplan.h"
 
 namespace baton {
@@ -40,22 +39,6 @@ bool connectsTo(const InstanceKey &master, const Plan &plan, const Step &step)
                                    [&](const Move &move) { return move.server == step.target && move.to == master; });
     return step.other == master
         && (step.kind == StepKind::PointTo || step.kind == StepKind::Match || step.kind == StepKind::Attach);
-}
-
-/// Requires what the replica has received, so that it can lose its relay log and still count.
-void accountFor(DurabilityRecord &record, const InstanceKey &key, const Instance &replica)
-{
-    AckReplica &entry = record.replicas[key];
-    Server server;
-    server.instance = replica;
-    const std::optional<Received> received = receivedByGtid(server, {}, nullptr);
-    const bool hasRestarted = !isSameRun(entry.startedAt, replica.startedAt) && !replica.crashSafety.keepsRelayLog;
-    // While its IO thread runs, it may acknowledge more than it has just reported.
-    if (!received || hasRestarted || replica.replication.ioThread != ThreadState::Stopped)
-        entry.startedAt = 0;
-    else
-        require(record, *received);
-    entry.mayHaveMoved = true;
 }
 
 /// For a change that takes the last acknowledging replica away.
@@ -115,19 +98,21 @@ bool waitsForOldMaster(const Plan &plan)
     return masterChangeFrom(plan.masterChange).to.replicas.keys() == QList<InstanceKey>{plan.oldMaster};
 }
 
+bool attachesBeforePromotion(const Step &step)
+{
+    return step.kind == StepKind::Attach && step.text == kBeforePromotion;
+}
+
 DurabilityRecord recordForSuccessor(const DurabilityRecord &former, const Server &successor,
                                     const QList<ServerPtr> &replicas)
 {
-    DurabilityRecord record{former.policy, former.acrossDataCenters, former.settingsDigest};
+    DurabilityRecord record = inheritedRecord(former);
     record.phase = replicas.isEmpty() && former.policy == DurabilityPolicy::Lossless ? DurabilityPhase::Alone
                                                                                      : DurabilityPhase::Protected;
     for (const ServerPtr &replica : replicas)
         record.replicas.insert(replica->key(), confirmedEntry(replica->instance))->mayHaveMoved = true;
     record.confirmed = successor.observation.lastSeenWall;
     record.unacknowledgedCommits = successor.instance.commits.unacknowledged;
-    record.formerSettings = former.formerSettings;
-    record.formerReplicas = former.formerReplicas;
-    record.revision = former.revision + 1;
     return record;
 }
 
@@ -155,6 +140,21 @@ DurabilityRecord recordAfterRollback(DurabilityRecord record)
 {
     record.successor = {};
     return record;
+}
+
+void accountFor(DurabilityRecord &record, const InstanceKey &key, const Instance &replica)
+{
+    AckReplica &entry = record.replicas[key];
+    Server server;
+    server.instance = replica;
+    const std::optional<Received> received = receivedByGtid(server, {}, nullptr);
+    const bool hasRestarted = !isSameRun(entry, replica) && !replica.crashSafety.keepsRelayLog;
+    // While its IO thread runs, it may acknowledge more than it has just reported.
+    if (!received || hasRestarted || replica.replication.ioThread != ThreadState::Stopped)
+        entry.startedAt = 0;
+    else
+        require(record, *received);
+    entry.mayHaveMoved = true;
 }
 
 bool concernsDurability(StepKind kind)
@@ -202,21 +202,24 @@ Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const Instanc
     const DurabilityRecord before = record;
     const bool isIncoming = master == plan.successor && master != plan.oldMaster;
     // The plan that took it from this master has accounted for it.
-    const bool isComingBack =
-        plan.order.command == kRepairCommand && !isDirect && record.replicas.value(step.target).mayHaveMoved;
-    if (record.replicas.contains(step.target) && !isIncoming && !isComingBack && mayDiscardRelayLog(plan, step, target))
+    // It has just come back, and DurabilityKeeper has yet to record it.
+    if (isDirect && target.semiSync.replicaStatus && !record.replicas.contains(step.target)
+        && !record.successor.isValid())
+        record.replicas.insert(step.target, confirmedEntry(target));
+    const AckReplica entry = record.replicas.value(step.target);
+    const bool hasDeparted = !isDirect && entry.mayHaveMoved && isSameRun(entry, target);
+    if (record.replicas.contains(step.target) && !isIncoming && !hasDeparted && mayDiscardRelayLog(plan, step, target))
         accountFor(record, step.target, target);
     if (record.successor.isValid()) {
-        if (record != before && plan.masterChange[u"needsProof"].toBool())
+        // A failover repoints only the replicas that the master had when it was planned.
+        const bool isUnplanned = isDirect && std::ranges::count(plan.replicas, step.target, &ReplicaAccount::key) == 0;
+        if ((record != before || isUnplanned) && plan.masterChange[u"needsProof"].toBool())
             return Error{ErrorCode::Conflict,
                          u"%1 has restarted, or replicated from %2 again, since Baton stopped its IO thread"_s.arg(
                              step.target.toString(), master.toString())};
         return before;
     }
-    // A rejoin enables semi-sync if the other replicas have it.
-    const bool mayAcknowledge =
-        target.semiSync.replicaEnabled || (step.kind == StepKind::Attach && plan.masterChange.isEmpty());
-    if (!record.replicas.contains(step.target) && mayAcknowledge && connects)
+    if (!record.replicas.contains(step.target) && target.semiSync.replicaEnabled && connects)
         record.replicas.insert(step.target, confirmedEntry(target))->mayHaveMoved = true;
     if (!record.replicas.contains(step.target) && isDirect && step.text == u"replica on" && plan.masterChange.isEmpty())
         record.replicas.insert(step.target, confirmedEntry(target));

@@ -23,6 +23,10 @@ MasterChange masterChangeFrom(const QJsonObject &json);
 
 /// Whether only the old master is to acknowledge for the new one, whose first commits therefore wait until it is attached.
 bool waitsForOldMaster(const Plan &plan);
+/// Whether this step attaches such an old master, and is planned before the promotion.
+bool attachesBeforePromotion(const Step &step);
+/// Step::text of that step.
+inline const QString kBeforePromotion = QStringLiteral("before-promotion");
 
 /// The record of a new master, for which `replicas` can acknowledge. Without any, it is alone under `lossless`.
 DurabilityRecord recordForSuccessor(const DurabilityRecord &former, const Server &successor,
@@ -30,6 +34,9 @@ DurabilityRecord recordForSuccessor(const DurabilityRecord &former, const Server
 
 /// The old master's record from the step RecordAcknowledgers on. An error if `stored` no longer supports the plan.
 Result<DurabilityRecord> recordOfReplaced(const std::optional<DurabilityRecord> &stored, const MasterChange &change);
+
+/// Requires what a recorded replica has received, so that it can lose its relay log and still count. Its IO thread should be stopped.
+void accountFor(DurabilityRecord &record, const InstanceKey &key, const Instance &replica);
 
 /// Whether recordBeforeStep() can change a record for a step of this kind.
 bool concernsDurability(StepKind kind);

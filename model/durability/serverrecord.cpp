@@ -50,6 +50,24 @@ void readFormerSettings(const QJsonValue &json, DurabilityRecord &record)
         record.formerReplicas.insert(serverIn(replica), replica[u"enabled"].toBool());
 }
 
+/// Earlier versions cannot tell one short run from the next, so they must not find its start.
+QJsonObject entryJson(const AckReplica &entry)
+{
+    QJsonObject json{{u"serverId"_s, qint64(entry.serverId)},
+                     {u"startedAt"_s, entry.binlogOfShortRun == 0 ? entry.startedAt : 0},
+                     {u"mayHaveMoved"_s, entry.mayHaveMoved}};
+    if (entry.binlogOfShortRun != 0)
+        json.insert(u"shortRun", QJsonObject{{u"startedAt"_s, entry.startedAt}, {u"binlog"_s, entry.binlogOfShortRun}});
+    return json;
+}
+
+AckReplica entryFrom(const QJsonValue &json)
+{
+    const QJsonValue shortRun = json[u"shortRun"];
+    return {quint32(json[u"serverId"].toInteger()), (shortRun.isObject() ? shortRun : json)[u"startedAt"].toInteger(),
+            json[u"mayHaveMoved"].toBool(), shortRun[u"binlog"].toInteger()};
+}
+
 } // namespace
 
 SharedRecord::SharedRecord(ServerRecord record)
@@ -83,23 +101,23 @@ QJsonObject toJson(const DurabilityRecord &record)
 {
     QJsonArray replicas;
     for (const auto &[key, replica] : record.replicas.asKeyValueRange())
-        replicas << withServer(key,
-                               {{u"serverId"_s, qint64(replica.serverId)},
-                                {u"startedAt"_s, replica.startedAt},
-                                {u"mayHaveMoved"_s, replica.mayHaveMoved}});
-    return {{u"policy"_s, toString(record.policy)},
-            {u"acrossDataCenters"_s, record.acrossDataCenters},
-            {u"settings"_s, record.settingsDigest},
-            {u"phase"_s, kPhaseNames.at(int(record.phase))},
-            {u"replicas"_s, replicas},
-            {u"required"_s, record.required},
-            {u"successor"_s, withServer(record.successor)},
-            {u"confirmed"_s, qint64(record.confirmed.time_since_epoch().count())},
-            {u"masterStartedAt"_s, record.masterStartedAt},
-            {u"unacknowledgedCommits"_s, record.unacknowledgedCommits},
-            {u"former"_s, formerSettingsJson(record)},
-            {u"revision"_s, record.revision},
-            {u"restored"_s, record.isRestored}};
+        replicas << withServer(key, entryJson(replica));
+    QJsonObject json{{u"policy"_s, toString(record.policy)},
+                     {u"acrossDataCenters"_s, record.acrossDataCenters},
+                     {u"settings"_s, record.settingsDigest},
+                     {u"phase"_s, kPhaseNames.at(int(record.phase))},
+                     {u"replicas"_s, replicas},
+                     {u"required"_s, record.required},
+                     {u"successor"_s, withServer(record.successor)},
+                     {u"confirmed"_s, qint64(record.confirmed.time_since_epoch().count())},
+                     {u"masterStartedAt"_s, record.masterStartedAt},
+                     {u"unacknowledgedCommits"_s, record.unacknowledgedCommits},
+                     {u"former"_s, formerSettingsJson(record)},
+                     {u"revision"_s, record.revision},
+                     {u"restored"_s, record.isRestored}};
+    if (record.failureDomain != FailureDomain::Server)
+        json.insert(u"failureDomain", toString(record.failureDomain));
+    return json;
 }
 
 DurabilityRecord durabilityRecordFrom(const QJsonObject &json)
@@ -111,9 +129,7 @@ DurabilityRecord durabilityRecordFrom(const QJsonObject &json)
     if (const qsizetype phase = kPhaseNames.indexOf(json[u"phase"].toString()); phase >= 0)
         record.phase = DurabilityPhase(phase);
     for (const QJsonValue replica : json[u"replicas"].toArray())
-        record.replicas.insert(serverIn(replica),
-                               {quint32(replica[u"serverId"].toInteger()), replica[u"startedAt"].toInteger(),
-                                replica[u"mayHaveMoved"].toBool()});
+        record.replicas.insert(serverIn(replica), entryFrom(replica));
     record.required = json[u"required"].toString();
     record.successor = serverIn(json[u"successor"]);
     record.confirmed = Wall(Duration(json[u"confirmed"].toInteger()));
@@ -122,6 +138,7 @@ DurabilityRecord durabilityRecordFrom(const QJsonObject &json)
     readFormerSettings(json[u"former"], record);
     record.revision = json[u"revision"].toInteger();
     record.isRestored = json[u"restored"].toBool();
+    record.failureDomain = parseFailureDomain(json[u"failureDomain"].toString()).value_or(FailureDomain::Server);
     return record;
 }
 
@@ -136,6 +153,8 @@ QJsonObject toJson(const ServerRecord &record)
         json.insert(u"discarded", withServer(facts.discardedFrom, {{u"gtids"_s, facts.discardedGtids}}));
     if (record.repair)
         json.insert(u"repair", toJson(*record.repair));
+    if (const std::optional<RaisedLimit> &limit = record.connectionLimit)
+        json.insert(u"maxConnections", QJsonObject{{u"former"_s, limit->former}, {u"raised"_s, limit->raised}});
     return json;
 }
 
@@ -148,6 +167,8 @@ ServerRecord serverRecordFrom(const QJsonObject &json)
                     serverIn(json[u"discarded"])};
     if (json.contains(u"repair"))
         record.repair = pendingRepairFrom(json[u"repair"].toObject());
+    if (const QJsonValue limit = json[u"maxConnections"]; limit.isObject())
+        record.connectionLimit = {limit[u"former"].toInt(), limit[u"raised"].toInt()};
     return record;
 }
 
@@ -209,6 +230,32 @@ bool isSameRun(qint64 startedAt, qint64 other)
 {
     // The time and the uptime come from two statements, between which a second may end.
     return startedAt != 0 && other != 0 && std::abs(startedAt - other) <= 1;
+}
+
+bool isSameRun(const AckReplica &entry, const Instance &replica)
+{
+    return entry.serverId == replica.serverId && isSameRun(entry.startedAt, replica.startedAt)
+        && (entry.binlogOfShortRun == 0 || entry.binlogOfShortRun == replica.binlog.fileNumber());
+}
+
+AckReplica confirmedEntry(const Instance &replica)
+{
+    constexpr qint64 kShortRunSeconds = 3;
+    if (replica.uptimeSeconds >= kShortRunSeconds)
+        return {replica.serverId, replica.startedAt};
+    const qint64 binlog = replica.binlog.fileNumber();
+    return binlog > 0 ? AckReplica{replica.serverId, replica.startedAt, false, binlog} : AckReplica{replica.serverId};
+}
+
+DurabilityRecord inheritedRecord(const DurabilityRecord &former)
+{
+    return {.policy = former.policy,
+            .acrossDataCenters = former.acrossDataCenters,
+            .settingsDigest = former.settingsDigest,
+            .formerSettings = former.formerSettings,
+            .formerReplicas = former.formerReplicas,
+            .revision = former.revision + 1,
+            .failureDomain = former.failureDomain};
 }
 
 } // namespace baton

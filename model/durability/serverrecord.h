@@ -17,6 +17,9 @@ struct AckReplica {
     qint64 startedAt = 0;
     /// Baton may have repointed it or discarded its relay log. What it had received by then is in DurabilityRecord::required.
     bool mayHaveMoved = false;
+    /// The number of its binary log, while its run is so short that the next one could have the same `startedAt`. Each start begins a new
+    /// binary log.
+    qint64 binlogOfShortRun = 0;
 
     bool operator==(const AckReplica &) const = default;
 };
@@ -69,6 +72,7 @@ struct DurabilityRecord {
     /// It comes from a backup or a former raft group, so the master may have been replaced since. Baton does not help that master
     /// to commit until it does so by itself, or a person makes it writable.
     bool isRestored = false;
+    FailureDomain failureDomain = FailureDomain::Server; ///< from the same configuration as `policy`
 
     bool operator==(const DurabilityRecord &) const = default;
 };
@@ -82,11 +86,20 @@ struct LastingFacts {
     bool operator==(const LastingFacts &) const = default;
 };
 
+/// Baton may have raised the server's max_connections, and has yet to restore it.
+struct RaisedLimit {
+    int former = 0;
+    int raised = 0;
+
+    bool operator==(const RaisedLimit &) const = default;
+};
+
 /// Lasting facts about one server on which a promotion or a fence depends. Raft replicates it. The JSON is a stored format.
 struct ServerRecord {
     std::optional<DurabilityRecord> durability{}; ///< for a master under a policy
     LastingFacts facts{};
     std::optional<PendingRepair> repair{};
+    std::optional<RaisedLimit> connectionLimit{};
 
     bool operator==(const ServerRecord &) const = default;
 };
@@ -111,5 +124,13 @@ const PendingRepair *threadRepairOf(const Server &replica);
 
 /// Whether two values of Instance::startedAt are known, and belong to the same run of a server.
 bool isSameRun(qint64 startedAt, qint64 other);
+/// Whether the entry was made for the present run of this server.
+bool isSameRun(const AckReplica &entry, const Instance &replica);
+
+/// The entry for a replica that has not acknowledged anything yet, or whose earlier acknowledgements are accounted for.
+AckReplica confirmedEntry(const Instance &replica);
+
+/// The record with which the policy passes to another master. It has no replicas yet, and proves nothing.
+DurabilityRecord inheritedRecord(const DurabilityRecord &former);
 
 } // namespace baton

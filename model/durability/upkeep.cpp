@@ -4,12 +4,10 @@
 
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
-#include "model/planning/claims.h"
 #include "model/topology/drainedservers.h"
 #include "model/topology/fleetquestions.h"
 #include "model/topology/lastseen.h"
 #include "model/topology/roundtrips.h"
-#include "model/topology/skippedtransactions.h"
 
 namespace baton {
 
@@ -120,11 +118,6 @@ private:
             && !(m_mustGoAlone && isLeaving(replica));
     }
 
-    static bool isLeaving(const Server &replica)
-    {
-        return isInDrain(replica) || !claimHolder(replica, ClaimKind::Restart).isEmpty();
-    }
-
     /// Whether all replicas that could acknowledge are about to be switched off, and an operator has accepted that.
     bool isLastAcknowledgerLeaving() const
     {
@@ -136,23 +129,14 @@ private:
         return !isStrict() && std::ranges::any_of(m_replicas, isAccepted) && std::ranges::none_of(m_replicas, stays);
     }
 
-    /// Only replicas of the lowest rank that works acknowledge.
-    int rankOf(const Server &replica) const
+    AcknowledgerRank rankOf(const Server &replica) const
     {
-        if (!isWanted(replica))
-            return kNoRank;
-        if (isLeaving(replica))
-            return kLeavingRank;
-        const bool isLocal = m_record.acrossDataCenters && !isRemote(replica, m_view.master);
-        // Such filters are often on all servers, so they must not leave the master without replicas.
-        const bool isHealthy =
-            keepsUp(replica, m_view.policy.reasonableLagSeconds) && !hasServerFilters(replica) && !hasSkipped(replica);
-        return (isLocal ? kLocalRank : 0) + (isHealthy ? 0 : 1);
+        return isWanted(replica) ? acknowledgerRank(replica, m_view.master, m_record, m_view.policy) : kBarred;
     }
 
-    int lowestRank(const std::function<bool(const Server &)> &among) const
+    AcknowledgerRank lowestRank(const std::function<bool(const Server &)> &among) const
     {
-        int lowest = kNoRank;
+        AcknowledgerRank lowest = kBarred;
         for (const ServerPtr &replica : m_replicas) {
             if (among(*replica))
                 lowest = std::min(lowest, rankOf(*replica));
@@ -162,38 +146,46 @@ private:
 
     bool isFree(const Server &replica) const
     {
-        return !m_view.busy.contains(replica.key()) && !m_view.triedLately.contains(replica.key())
-            && !replica.marks.inMaintenance;
+        return !m_view.busy.contains(replica.key()) && !m_view.triedLately.contains(replica.key());
     }
 
-    /// The best replica that could acknowledge, and does not.
+    /// The best replica that could acknowledge, and does not. Maintenance gives way if commits would have no replica otherwise.
     ServerPtr spareReplica() const
     {
-        const auto isSpare = [this](const Server &one) {
-            return isFree(one) && one.instance.replication.ioThread == ThreadState::Running
-                && !(one.instance.semiSync.replicaEnabled && one.instance.semiSync.replicaStatus);
-        };
-        const int rank = lowestRank(isSpare);
-        const auto found = std::ranges::find_if(
-            m_replicas, [&](const ServerPtr &one) { return isSpare(*one) && rankOf(*one) == rank; });
-        return rank == kNoRank ? nullptr : *found;
+        const bool isNeeded = lowestRank(isAcknowledging).isBarred || unacknowledgedFor(m_view.master) >= 1s;
+        const ServerPtr spare = spareReplica(false);
+        return spare || !isNeeded ? spare : spareReplica(true);
     }
 
-    /// The record before the IO thread of this replica is restarted. The store makes a new revision even if nothing else changes.
-    DurabilityRecord beforeRestartOf(const Server &replica) const
+    ServerPtr spareReplica(bool isInMaintenance) const
+    {
+        const auto isSpare = [&](const Server &one) {
+            return isFree(one) && one.marks.inMaintenance == isInMaintenance
+                && one.instance.replication.ioThread == ThreadState::Running
+                && !(one.instance.semiSync.replicaEnabled && one.instance.semiSync.replicaStatus);
+        };
+        const AcknowledgerRank rank = lowestRank(isSpare);
+        const auto found = std::ranges::find_if(
+            m_replicas, [&](const ServerPtr &one) { return isSpare(*one) && rankOf(*one) == rank; });
+        return rank.isBarred ? nullptr : *found;
+    }
+
+    /// The record with this replica. The store makes a new revision even if nothing else changes.
+    DurabilityRecord with(const Server &replica) const
     {
         DurabilityRecord record = m_record;
         if (!record.replicas.contains(replica.key()))
             record.replicas.insert(replica.key(), confirmedEntry(replica.instance));
-        else if (forgetsOnRestart(replica.instance))
-            record.replicas[replica.key()].startedAt = 0;
         return record;
     }
 
     DurabilityStep enable(const Server &replica) const
     {
+        DurabilityRecord record = with(replica);
+        if (m_record.replicas.contains(replica.key()) && forgetsOnRestart(replica.instance))
+            record.replicas[replica.key()].startedAt = 0;
         return {Action::EnableReplica,
-                beforeRestartOf(replica),
+                record,
                 replica.key(),
                 {},
                 u"%1 begins to acknowledge for %2"_s.arg(replica.key().toString(), m_name)};
@@ -250,9 +242,9 @@ private:
 
     bool mayConfirm(const Server &replica) const
     {
-        const bool isOlderThanResponse = !m_view.connected
-            || (isFresh(replica) && !hasStartedSince(replica, m_view.master.observation.lastComplete));
-        return isOlderThanResponse && !m_view.busy.contains(replica.key())
+        const bool ranBefore = !hasStartedSince(replica, m_view.master.observation.lastComplete)
+            || isSameRun(m_view.earlierRuns.value(replica.key()), replica.instance);
+        return (!m_view.connected || (isFresh(replica) && ranBefore)) && !m_view.busy.contains(replica.key())
             && replica.observation.discardedGtids.isEmpty() && confirmedEntry(replica.instance).startedAt != 0;
     }
 
@@ -277,9 +269,12 @@ private:
         record.settingsDigest = digest;
         record.policy = isKeyChanged || wanted.isNamed ? wanted.policy : m_record.policy;
         record.acrossDataCenters = wanted.acrossDataCenters || (!isKeyChanged && m_record.acrossDataCenters);
+        record.failureDomain = std::max(wanted.failureDomain.value_or(FailureDomain::Server),
+                                        isKeyChanged ? FailureDomain::Server : m_record.failureDomain);
         const bool isUnmanaged = record.policy == DurabilityPolicy::Unmanaged;
         if ((isUnmanaged && m_view.mayEnd) || m_view.master.isCoMaster || m_view.isForgotten)
-            return store(inPhase(Phase::Ending), u"The durability policy of %1 ends"_s.arg(m_name));
+            return store(inPhase(Phase::Ending),
+                         u"The durability policy of %1 ends. %2"_s.arg(m_name, adviceAfterPolicy(m_master)));
         if (isUnmanaged)
             return {};
         if (record.policy == DurabilityPolicy::Strict && record.phase == Phase::Alone)
@@ -410,20 +405,16 @@ private:
         const ServerPtr spare = spareReplica();
         if (!spare)
             return {};
-        const int rank = rankOf(*spare);
-        const int working = lowestRank(isAcknowledging);
-        // While commits flow, local replicas wait for endStall(): until then the other data centre has every commit.
-        if (rank >= kLocalRank && working == kNoRank && m_record.phase == Phase::Protected)
+        const AcknowledgerRank rank = rankOf(*spare);
+        const AcknowledgerRank working = lowestRank(isAcknowledging);
+        // While commits flow, these wait for endStall(): until then, a replica in a safer place has every commit.
+        if (rank.isLastResort() && working.isBarred && m_record.phase == Phase::Protected)
             return {};
         // A replica that lags leaves above the limit, and returns below half of it. With a stopped SQL thread it may only seem to keep
         // up, because leaving has discarded its relay log.
         const bool isWellAhead = spare->instance.replication.sqlThread != ThreadState::Stopped
             && keepsUp(*spare, m_view.policy.reasonableLagSeconds / 2);
-        if (rank > working || (rank == working && !isWellAhead))
-            return {};
-        // Until it can be confirmed, it would keep the master from being replaced.
-        const bool isTooEarly = working != kNoRank && spare->instance.uptimeSeconds < kShortestRunSeconds;
-        return isTooEarly ? DurabilityStep{Action::Look} : enable(*spare);
+        return rank > working || (rank == working && !isWellAhead) ? DurabilityStep() : enable(*spare);
     }
 
     DurabilityStep switchOn() const
@@ -454,11 +445,11 @@ private:
 
     DurabilityStep disableReplica() const
     {
-        const int working = lowestRank(isAcknowledging);
-        const int caughtUp = lowestRank([this](const Server &one) { return isCaughtUp(one); });
+        const AcknowledgerRank working = lowestRank(isAcknowledging);
+        const AcknowledgerRank caughtUp = lowestRank([this](const Server &one) { return isCaughtUp(one); });
         DurabilityStep waiting;
         for (const ServerPtr &replica : m_replicas) {
-            if (!hasSemiSync(*replica) || !isFree(*replica))
+            if (!hasSemiSync(*replica) || !isFree(*replica) || replica->marks.inMaintenance)
                 continue;
             // Priorities and data centres are unknown for a moment after Baton's start, which must not leave the master without replicas.
             const QString &place = replica->instance.dataCenter;
@@ -466,7 +457,7 @@ private:
                 || (isStrict() && m_record.acrossDataCenters && !place.isEmpty() && place == m_master.dataCenter);
             if (isBarred || caughtUp < rankOf(*replica))
                 return {Action::DisableReplica,
-                        beforeRestartOf(*replica),
+                        with(*replica),
                         replica->key(),
                         {},
                         u"%1 stops acknowledging for %2"_s.arg(replica->key().toString(), m_name)};
@@ -488,20 +479,14 @@ private:
 
     DurabilityStep lookAgain() const
     {
-        const auto hasJustStarted = [](const ServerPtr &one) {
-            return isAcknowledging(*one) && one->instance.uptimeSeconds < kShortestRunSeconds;
-        };
         // Replicas are probed less often than the master, whose count may be the first sign of a change.
         const auto acknowledging =
             std::ranges::count_if(m_replicas, [](const ServerPtr &one) { return isAcknowledging(*one); });
         const bool hasChanged = !m_view.connected && acknowledging != m_master.semiSync.clients;
-        return {hasChanged || std::ranges::any_of(m_replicas, hasJustStarted) ? Action::Look : Action::None};
+        return {hasChanged ? Action::Look : Action::None};
     }
 
     static constexpr Duration kReleaseInterval = 3s;
-    static constexpr int kLocalRank = 2;
-    static constexpr int kLeavingRank = 4; ///< it is draining, or a job is about to restart it or has just done so
-    static constexpr int kNoRank = 5;
 
     const DurabilityView &m_view;
     const DurabilityRecord &m_record;
@@ -526,14 +511,15 @@ DurabilityStep beginPolicy(const DurabilityView &view)
     };
     if (std::ranges::none_of(view.cluster.replicasOf(view.master.key()), canAcknowledge))
         return {};
+    record.failureDomain = wanted.failureDomain.value_or(FailureDomain::Server);
     record.formerSettings = SemiSyncSettings::of(view.master.instance.semiSync);
     for (const ServerPtr &server : view.cluster.servers)
         record.formerReplicas.insert(server->key(), server->instance.semiSync.replicaEnabled);
-    return {Action::Store,
-            record,
-            {},
-            {},
-            u"The durability policy %1 begins for %2"_s.arg(toString(wanted.policy), view.master.key().toString())};
+    QString why =
+        u"The durability policy %1 begins for %2"_s.arg(toString(wanted.policy), view.master.key().toString());
+    if (record.formerSettings.waitCount > kPolicySemiSync.waitCount)
+        why += u". Its commits now wait for one replica instead of %1"_s.arg(record.formerSettings.waitCount);
+    return {Action::Store, record, {}, {}, why};
 }
 
 } // namespace
@@ -553,8 +539,22 @@ DurabilityStep nextDurabilityStep(const DurabilityView &view)
 Duration patienceForReplicas(const Server &master, const QList<ServerPtr> &replicas, const Policy &policy)
 {
     constexpr Duration kLocal = 10ms; // a few more milliseconds could cost a whole round of probes
-    const Duration roundTrip = std::max(master.observation.roundTrip, longestRoundTrip(replicas));
+    Duration roundTrip = master.observation.shortestRoundTrip;
+    for (const ServerPtr &replica : replicas)
+        roundTrip =
+            std::max(roundTrip, replica->observation.valid() ? replica->observation.shortestRoundTrip : Duration());
     return policy.durability.aloneAfter + (roundTrip < kLocal ? Duration::zero() : kHandshakeRoundTrips * roundTrip);
+}
+
+QString replicaSideOf(const Instance &server)
+{
+    return server.semiSync.sourceWords ? u"rpl_semi_sync_replica_enabled"_s : u"rpl_semi_sync_slave_enabled"_s;
+}
+
+QString adviceAfterPolicy(const Instance &master)
+{
+    return u"If the cluster keeps semi-sync, put %1=ON back into my.cnf on all its servers, because a replica that restarts does not acknowledge otherwise"_s
+        .arg(replicaSideOf(master));
 }
 
 Duration unacknowledgedFor(const Server &master)
@@ -586,11 +586,6 @@ QList<ServerPtr> acknowledgersOfReplaced(const Cluster &cluster, const Server &m
         return !replica->instance.semiSync.replicaEnabled && !replica->instance.semiSync.replicaStatus;
     });
     return replicas;
-}
-
-AckReplica confirmedEntry(const Instance &replica)
-{
-    return {replica.serverId, replica.uptimeSeconds >= kShortestRunSeconds ? replica.startedAt : 0};
 }
 
 } // namespace baton

@@ -16,8 +16,6 @@ constexpr Duration kLeavesAfter = 5s;
 
 /// A replica that lives connects again this soon after its dump thread was killed.
 constexpr Duration kReconnectsWithin = 6s;
-/// A server is confirmed only after this uptime, because isSameRun() could take a run that follows a shorter one for the same.
-constexpr qint64 kShortestRunSeconds = 3;
 
 struct DurabilityView {
     const Cluster &cluster;
@@ -31,10 +29,12 @@ struct DurabilityView {
     QSet<InstanceKey> copied{};       ///< those of them that a rebuild is overwriting
     QSet<InstanceKey> triedLately{};  ///< replicas that Baton could not change, or has just disconnected
     QSet<InstanceKey> reconnecting{}; ///< those of the last kReconnectsWithin
-    Mono lastHelp = kNever;           ///< of the last EnableReplica or ReleaseCommits
-    Mono lastTransfer = kNever;       ///< when a replica was last seen to receive a part of a large event
-    bool mayBegin = true;             ///< every node obeys the record
-    bool mayEnd = true;               ///< every node has the same value of Durability
+    QHash<InstanceKey, AckReplica>
+        earlierRuns{};              ///< confirmedEntry() of the replicas, from before the master was asked
+    Mono lastHelp = kNever;         ///< of the last EnableReplica or ReleaseCommits
+    Mono lastTransfer = kNever;     ///< when a replica was last seen to receive a part of a large event
+    bool mayBegin = true;           ///< every node obeys the record
+    bool mayEnd = true;             ///< every node has the same value of Durability
     bool hasSecondMaster = false;   ///< somebody has promoted a member, so only semi-sync keeps the two from diverging
     bool isForgotten = false;       ///< an operator forgets the cluster, which ends its policy
     bool isBeforePromotion = false; ///< a plan is about to replace the master, so only waiting commits are attended to
@@ -76,7 +76,9 @@ std::optional<DurabilityRecord> withDiscardedRelayLogs(const Cluster &cluster, c
 /// The replicas that can acknowledge for a replaced master which is not known to be read-only. They were down during its failover.
 QList<ServerPtr> acknowledgersOfReplaced(const Cluster &cluster, const Server &master);
 
-/// The entry for a replica that has not acknowledged anything yet, or whose earlier acknowledgements are accounted for.
-AckReplica confirmedEntry(const Instance &replica);
+/// The server's name for the variable that enables the replica side of semi-sync.
+QString replicaSideOf(const Instance &server);
+/// What to restore in my.cnf when a policy ends, without a full stop.
+QString adviceAfterPolicy(const Instance &master);
 
 } // namespace baton

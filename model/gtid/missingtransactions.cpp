@@ -217,8 +217,9 @@ ServerPast pastAfter(const Server &before, const Instance &now)
     past.semiSyncOffAtDigits = semiSyncOffAtDigits(past.semiSyncOffAtDigits, now);
     // Baton changes the replica side at run time, so only the first response shows what my.cnf has.
     const bool dependsOnReplicaSide = truncatesAsSemiSyncReplica(now.version);
-    if (hasRestartedSince(was, now) || (!before.everSeen && !past.startsWithoutReplicaSide))
-        past.startsWithoutReplicaSide = dependsOnReplicaSide && !now.semiSync.replicaEnabled;
+    if (hasRestartedSince(was, now) || (dependsOnReplicaSide && !before.everSeen && !past.startsWithoutReplicaSide))
+        past.startsWithoutReplicaSide =
+            (dependsOnReplicaSide || now.semiSync.available) && !now.semiSync.replicaEnabled;
     const bool truncates = now.crashSafety.truncatesBinlog || (dependsOnReplicaSide && now.semiSync.replicaEnabled);
     if (!now.readOnly || isAttached)
         past.truncatedAfter = {};

@@ -173,7 +173,8 @@ QString whyRestartEndsProtection(const FleetSnapshot &fleet, const InstanceKey &
     const LastCommit last = lastCommitOf(clusterAround(fleet, masterKey), *master);
     if (!last.discarded.isEmpty())
         return last.doubt;
-    return last.doubt.isEmpty() && last.intact.contains(server) ? u"it still acknowledges commits"_s : QString();
+    return last.doubt.isEmpty() && (last.intact + last.departed).contains(server) ? u"it still acknowledges commits"_s
+                                                                                  : QString();
 }
 
 JobStep restartServer(Job job, const Server &server, const JobView &view)

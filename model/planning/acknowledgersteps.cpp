@@ -14,7 +14,7 @@ AcknowledgerChoice chooseForSuccessor(const QList<ServerPtr> &replicas, const Se
 {
     QList<ServerPtr> reachable = replicas;
     reachable.removeIf([](const ServerPtr &replica) { return !replica->observation.valid(); });
-    QList<ServerPtr> chosen = chooseAcknowledgers(reachable, successor, record, policy);
+    QList<ServerPtr> chosen = bestAcknowledgers(reachable, successor, record, policy);
     const auto isEnabled = [](const ServerPtr &replica) { return replica->instance.semiSync.replicaEnabled; };
     // One is enough to begin with. The others join later, when no client waits for them.
     if (std::ranges::any_of(chosen, isEnabled))

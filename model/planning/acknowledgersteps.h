@@ -13,9 +13,9 @@ namespace baton {
 /// Which replicas of a new master acknowledge.
 struct AcknowledgerChoice {
     bool isAnyChosen = false;
-    QList<InstanceKey> enabled;  ///< those of them whose semi-sync has to be switched on
-    QList<InstanceKey> disabled; ///< other replicas, whose semi-sync has to be switched off
-    DurabilityRecord record;     ///< of the new master
+    QList<InstanceKey> enabled{};  ///< those of them whose semi-sync has to be switched on
+    QList<InstanceKey> disabled{}; ///< other replicas, whose semi-sync has to be switched off
+    DurabilityRecord record{};     ///< of the new master
 };
 
 /// `replicas` will replicate from `successor`; `record` is the old master's.

@@ -7,6 +7,7 @@
 #include "model/gtid/divergence.h"
 #include "model/membership/currentmaster.h"
 #include "model/membership/memberidentity.h"
+#include "model/topology/drainedservers.h"
 #include "model/topology/fedmasters.h"
 #include "model/topology/fleetquestions.h"
 #include "model/topology/lastseen.h"
@@ -205,7 +206,8 @@ static bool mayBePromoted(const Cluster &cluster, const ServerPtr &replica, cons
         return true;
     if (replica->observation.past.startsWritable && !hasErrant)
         return false;
-    if (hasPolicy && replica->observation.valid() && !hasOwnDowntime(replica->marks) && !isFedMaster(cluster, *replica))
+    const bool isWorkedOn = hasOwnDowntime(replica->marks) || drainPhaseOf(*replica) != DrainPhase::None;
+    if (hasPolicy && replica->observation.valid() && !isWorkedOn && !isFedMaster(cluster, *replica))
         return true;
     // Without a policy, all replicas may have read_only=0.
     return (hasPolicy || hasErrant || candidate.instance.readOnly) && mayBeStoppedSince(replica, master);

@@ -5,6 +5,7 @@
 #include "model/analysis/phrase.h"
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
+#include "model/durability/sharedplaces.h"
 #include "model/durability/upkeep.h"
 #include "model/membership/currentmaster.h"
 #include "model/text/printable.h"
@@ -234,6 +235,13 @@ Protection protectionOf(const Cluster &cluster, const Server &master, const Poli
         // A replica that is not recorded yet can acknowledge too.
         protection.survivesDataCenter = std::ranges::all_of(
             last.intact, [&](const InstanceKey &key) { return isRemote(*cluster.find(key), master); });
+        for (const SharedPlace &place : sharedPlacesOf(cluster, master)) {
+            if (!place.isRuledOut)
+                protection.notes << toText(place);
+        }
+        if (protection.acknowledgers.size() == 1)
+            protection.notes << u"Only %1 acknowledges, so commits wait if it fails."_s.arg(
+                protection.acknowledgers.first().toString());
     }
     protection.ifServerFails =
         lossOfServer(protection, last, record ? countUsable(cluster, master, *record, policy) : 0);
@@ -271,6 +279,8 @@ Cluster asRecorded(Cluster cluster)
     ServerRecord record = *master->marks.record;
     DurabilityRecord durability = *durabilityOf(*master);
     durability.required.clear(); // the rows may be older than the record
+    for (AckReplica &entry : durability.replicas)
+        entry.binlogOfShortRun = 0;
     record.durability = durability;
     for (ServerPtr &server : cluster.servers) {
         Server changed = *server;
@@ -325,7 +335,8 @@ QJsonObject toJson(const Protection &protection)
             {u"blocksFailover"_s, protection.blocksFailover},
             {u"commitsWait"_s, protection.commitsWait},
             {u"ifServerFails"_s, protection.ifServerFails},
-            {u"ifDataCenterFails"_s, protection.ifDataCenterFails}};
+            {u"ifDataCenterFails"_s, protection.ifDataCenterFails},
+            {u"notes"_s, QJsonArray::fromStringList(protection.notes)}};
 }
 
 Protection protectionFrom(const QJsonObject &json)
@@ -341,7 +352,8 @@ Protection protectionFrom(const QJsonObject &json)
                           .blocksFailover = json[u"blocksFailover"].toBool(),
                           .commitsWait = json[u"commitsWait"].toBool(),
                           .ifServerFails = text(u"ifServerFails"),
-                          .ifDataCenterFails = text(u"ifDataCenterFails")};
+                          .ifDataCenterFails = text(u"ifDataCenterFails"),
+                          .notes = json[u"notes"].toVariant().toStringList()};
     for (const ProtectionState state : {ProtectionState::Protected, ProtectionState::Alone}) {
         if (toString(state) == text(u"state"))
             protection.state = state;

@@ -29,6 +29,8 @@ struct Protection {
     bool commitsWait = false;        ///< commits on the master wait, and no replica acknowledges them
     QString ifServerFails{};         ///< sentences on the loss of one more server
     QString ifDataCenterFails{};     ///< the same for a data centre; empty if the cluster is not known to be in several
+    QStringList
+        notes{}; ///< while it is protected: sentences on shared places that the configuration allows, and on a single acknowledger
 
     /// Whether a policy is configured or in effect.
     bool isWanted() const { return std::max(configured, policy) != DurabilityPolicy::Unmanaged; }

@@ -4,8 +4,10 @@
 
 #include "model/analysis/analyzer.h"
 #include "model/analysis/isolation.h"
+#include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
+#include "model/membership/clusterrecord.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/singlemaster.h"
 #include "model/readiness/clusterstatement.h"
@@ -107,6 +109,34 @@ void noteOutage(Readiness &readiness, const Cluster &cluster, const Server &mast
     readiness.warnings << (readiness.isFailingOver ? kFailoverRuns : kMasterIsDown).toString();
 }
 
+/// Replicas are probed less often than their master, and a failover would ask them again. Until then, one that is connected counts as
+/// having what the record requires. And one that was down may be the client that the master has gained; if it is not, DurabilityKeeper
+/// ends the protection.
+Cluster withoutProbeDelays(Cluster cluster)
+{
+    const ServerPtr master = cluster.master();
+    const DurabilityRecord *record = master && master->observation.valid() ? durabilityOf(*master) : nullptr;
+    if (!record || record->phase != DurabilityPhase::Protected)
+        return cluster;
+    const QList<ServerPtr> replicas = cluster.replicasOf(master->key());
+    Server changed = *master;
+    const auto mayBeBack = [record](const ServerPtr &one) {
+        return !one->observation.valid() && !record->replicas.contains(one->key());
+    };
+    if (int &clients = changed.instance.semiSync.clients;
+        clients - record->replicas.size() <= std::ranges::count_if(replicas, mayBeBack))
+        clients = std::min(clients, int(record->replicas.size()));
+    if (std::ranges::any_of(replicas,
+                            [](const ServerPtr &one) { return isAcknowledging(*one) && !one->instance.isStalled(); })) {
+        ServerRecord stored = *master->marks.record;
+        stored.durability = *record;
+        stored.durability->required.clear();
+        changed.marks.record = SharedRecord(stored);
+    }
+    cluster.servers[cluster.servers.indexOf(master)] = std::make_shared<const Server>(std::move(changed));
+    return cluster;
+}
+
 /// What a failover could lose, and whether the master takes writes now.
 Readiness stateOfMaster(const Cluster &cluster, const Server &master, const Policy &policy)
 {
@@ -160,10 +190,27 @@ QString lossText(const Readiness &readiness)
 
 } // namespace
 
+bool isHandingOver(const Cluster &cluster, Wall now)
+{
+    constexpr Duration kLongest = 3s;
+    const ClusterRecord *record = cluster.record.get();
+    if (!record || record->plan.isEmpty() || now - record->changed > kLongest)
+        return false;
+    const auto responds = [&cluster](const InstanceKey &key) {
+        const ServerPtr server = findMember(cluster, key);
+        return server && server->observation.valid();
+    };
+    for (const auto &[key, member] : record->members.asKeyValueRange()) {
+        if (member.standing == MemberStanding::OldMaster && member.wasReplicating)
+            return responds(key) && responds(record->master);
+    }
+    return false;
+}
+
 std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &context, const Policy &policy, Mono now,
                                      const Rehearsal &rehearsal, const QList<Recovery> &attempts)
 {
-    const Cluster cluster = asRecorded(known);
+    const Cluster cluster = withoutProbeDelays(asRecorded(known));
     const ServerPtr master = cluster.master();
     if (!master || master->instance.group.isMember() || isLostInRecovery(master->marks))
         return std::nullopt;

@@ -51,6 +51,10 @@ std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &co
 /// Replaces the protection that was judged from rows of the backend with the leader's own result.
 void adoptProtection(Readiness &readiness, const Protection &leaders);
 
+/// Whether a switchover has just begun to hand over between two servers that respond. The probes then show parts of both trees, and
+/// neither part would be ready by itself.
+bool isHandingOver(const Cluster &cluster, Wall now);
+
 /// Whether the configuration lets Baton replace the cluster's master when it dies.
 bool hasAutomaticFailover(const Cluster &cluster, const Policy &policy);
 

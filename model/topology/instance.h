@@ -167,6 +167,7 @@ struct Instance {
     bool hasInnoDbBinlog = false;     ///< MariaDB's binlog_storage_engine
     bool offlineMode = false;         ///< MySQL's offline_mode: only administrators can connect
     bool isAtConnectionLimit = false; ///< max_connections is used up
+    int maxConnections = 0;           ///< 0 if unknown. Not stored
     QString binlogFormat;
     QString binlogRowImage;
     bool logBin = false;

@@ -50,7 +50,7 @@ struct ServerPast {
     bool filtersBinlog = false; ///< it was seen with binlog_do_db or binlog_ignore_db since its last start
     /// The digits of its binary log's number when it was last seen with the master side of semi-sync off; 0 up to six digits.
     int semiSyncOffAtDigits = 0;
-    /// It was seen to start without rpl_semi_sync_slave_enabled. Only for the versions of truncatesAsSemiSyncReplica().
+    /// It was seen to start without rpl_semi_sync_slave_enabled.
     bool startsWithoutReplicaSide = false;
     /// It was replicating until it went down, has come back with the same files, and has not started its replication since.
     bool wasInterrupted = false;
@@ -121,6 +121,8 @@ struct Observation {
     Duration latency = Duration::zero(); ///< of the newest complete answer
     /// The latency without its peaks, such as those of new connections: it falls at once, and rises by a quarter for each probe.
     Duration roundTrip = Duration::zero();
+    Duration shortestRoundTrip =
+        Duration::zero(); ///< since it last failed to connect. It shows the distance, and not the load
 
     /// ReplicationLagQuery runs on a connection of its own, because it is too slow for this server's probes or cannot be part of them.
     bool asksLagApart = false;

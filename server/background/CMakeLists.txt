@@ -9,6 +9,7 @@ baton_add_library(baton_background
     repair/brakekeeper.cpp
     repair/durabilitykeeper.cpp
     repair/durabilityservers.cpp
+    repair/formermasters.cpp
     repair/eventmover.cpp
     checks/checkups.cpp
     checks/failovertrials.cpp

@@ -24,6 +24,7 @@ constexpr std::array kCommonKeys{
     u"DetectRegionQuery",
     u"Durability",
     u"DurabilityAcrossDataCenters",
+    u"DurabilityFailureDomain",
     u"DurabilityAloneAfterSeconds",
     u"EnforceExactSemiSyncReplicas",
     u"FailMasterPromotionIfSQLThreadNotUpToDate",

@@ -108,6 +108,8 @@ void fillPolicy(Settings &s)
     p.durability = {{}, s.durabilityAcrossDataCenters, std::chrono::seconds(s.durabilityAloneAfterSeconds)};
     for (const auto &[filter, value] : s.durability.asKeyValueRange())
         p.durability.byFilter.insert(filter, parseDurabilityPolicy(value).value_or(DurabilityPolicy::Unmanaged));
+    for (const auto &[filter, value] : s.durabilityFailureDomain.asKeyValueRange())
+        p.durability.failureDomains.insert(filter, parseFailureDomain(value).value_or(FailureDomain::Server));
     p.hasSemiSyncPriorities = !s.detectSemiSyncEnforcedQuery.isEmpty();
     p.backendServer =
         s.usesSqlite() ? InstanceKey() : InstanceKey{s.mySqlOrchestratorHost, int(s.mySqlOrchestratorPort)};

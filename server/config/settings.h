@@ -224,6 +224,7 @@ struct Settings {
     qint64 maxLostTransactions = -1;
     QMap<QString, QString> durability; ///< by cluster filter
     QStringList durabilityAcrossDataCenters;
+    QMap<QString, QString> durabilityFailureDomain; ///< by cluster filter
     qint64 durabilityAloneAfterSeconds = 3;
     bool detectUnwritableMaster = false;
     qint64 recoverUnwritableMasterAfterSeconds = 0;

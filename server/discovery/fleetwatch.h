@@ -16,6 +16,8 @@ public:
     /// What the watch has learnt of how to ask a server; nothing for one that has not answered.
     virtual ProbeMemory recall(const InstanceKey &key) const = 0;
     virtual void probeSoon(const QList<InstanceKey> &keys) = 0;
+    /// Sends the statement just before the server's next probe, over a connection that is open already. Only that probe shows its effect.
+    virtual void sendWithProbe(const InstanceKey &key, const QString &statement) = 0;
     /// Waits until these servers have answered a probe that began at `since` or later, for a second at most. Not on the watch's own thread.
     virtual void awaitSeen(const QList<InstanceKey> &keys, Mono since) = 0;
     /// Waits for a round of the watch that began after this call: fleet() and voidBefore() then show all that was told before. False when

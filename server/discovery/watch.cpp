@@ -118,6 +118,11 @@ void Watch::probeSoon(const QList<InstanceKey> &keys)
     m_mail.post(ProbeRequest{keys});
 }
 
+void Watch::sendWithProbe(const InstanceKey &key, const QString &statement)
+{
+    m_mail.post(ProbeRequest{{key}, statement});
+}
+
 void Watch::tickNow()
 {
     settle([this] { m_nextTick = kNever; });
@@ -355,8 +360,12 @@ void Watch::handle(ProbeRequest &request)
 {
     const Mono now = m_clock.now();
     for (const InstanceKey &key : std::as_const(request.keys)) {
-        if (const auto it = m_entries.find(key); it != m_entries.end())
-            askAtOnce(key, it->second, now);
+        const auto it = m_entries.find(key);
+        if (it == m_entries.end())
+            continue;
+        if (!request.statement.isEmpty())
+            it->second.statement = request.statement;
+        askAtOnce(key, it->second, now);
     }
 }
 

@@ -68,6 +68,7 @@ public:
     /// Probes a server now and keeps watching it if it answers or was known. `done` runs on the watch's thread.
     void discover(const InstanceKey &key, Discovered done);
     void probeSoon(const QList<InstanceKey> &keys) override;
+    void sendWithProbe(const InstanceKey &key, const QString &statement) override;
     void awaitSeen(const QList<InstanceKey> &keys, Mono since) override;
     bool awaitRound(Duration patience) override;
     /// Watches servers that may be new, and forgotten ones too; they stay known when they do not answer.
@@ -122,6 +123,7 @@ private:
         Mono askedFilters = kNever;
         WatchedConnection connection;
         LagQueryPlace lagPlace;
+        QString statement; ///< see sendWithProbe()
         /// When a worker began the attempt under way, 0 before: written by the worker. Only then does its deadline count.
         std::shared_ptr<std::atomic<Duration::rep>> begun = std::make_shared<std::atomic<Duration::rep>>(0);
         /// Written by the watch for the worker: another attempt is due as soon as this one ends.
@@ -146,6 +148,7 @@ private:
     };
     struct ProbeRequest {
         QList<InstanceKey> keys;
+        QString statement{};
     };
     struct ForgetRequest {
         InstanceKey key;

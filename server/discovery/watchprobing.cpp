@@ -38,9 +38,10 @@ bool Watch::mayAskWithOthers(const InstanceKey &key, const Entry &entry) const
 {
     const Urgency urgency = m_servers.urgencyOf(key);
     const bool lacksSpare = urgency.hasReplicas && entry.channel->spare.isWanted(m_clock.now());
-    return !lacksSpare && !areFiltersDue(key, entry) && !entry.hurried && entry.waiting.isEmpty() && !entry.relink
-        && !m_options.questions.maxScale && entry.channel->link && entry.channel->link->isOpen()
-        && entry.channel->unanswered == 0 && urgency.troubleSince == kNever && !urgency.failing;
+    return !lacksSpare && !areFiltersDue(key, entry) && !entry.hurried && entry.waiting.isEmpty()
+        && entry.statement.isEmpty() && !entry.relink && !m_options.questions.maxScale && entry.channel->link
+        && entry.channel->link->isOpen() && entry.channel->unanswered == 0 && urgency.troubleSince == kNever
+        && !urgency.failing;
 }
 
 /// Once a minute for a master, if one of its replicas has replication filters.
@@ -90,6 +91,7 @@ ProbeOrder Watch::begin(const InstanceKey &key, Entry &entry, Mono now)
     order.readsFilters = urgency.troubleSince == kNever && areFiltersDue(key, entry);
     if (order.readsFilters)
         entry.askedFilters = now;
+    order.statement = std::exchange(entry.statement, {});
     order.begun = entry.begun;
     order.lag = lagQueryFor(key, entry);
     order.isNeeded = entry.isNeeded;

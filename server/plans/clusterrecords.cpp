@@ -43,12 +43,9 @@ Result<QList<RecordChange>> passPolicyOn(PlanLog &plans, const InstanceKey &old,
     if (!from.record.durability)
         return QList{withDurability(to, std::nullopt)};
     DurabilityRecord replaced = *from.record.durability;
-    DurabilityRecord record{replaced.policy, replaced.acrossDataCenters, replaced.settingsDigest};
+    DurabilityRecord record = inheritedRecord(replaced);
     record.confirmed = master.observation.lastSeenWall;
     record.masterStartedAt = master.instance.startedAt;
-    record.formerSettings = replaced.formerSettings;
-    record.formerReplicas = replaced.formerReplicas;
-    record.revision = replaced.revision + 1;
     replaced.successor = master.key();
     return QList{withDurability(from, replaced), withDurability(to, record)};
 }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What happens when a successor did not say whether it accepts writes.
+#include "model/durability/masterchange.h"
 #include "server/plans/planrunner.h"
 
 namespace baton {
@@ -37,6 +38,26 @@ PlanRunner::Next PlanRunner::keepCandidate()
     note(m_result.errors.last());
     readSuccessor();
     return Next::Stage;
+}
+
+/// For a switchover that attaches the old master first, if that or the promotion has failed. The old master may take writes again only
+/// without its new source. If it cannot be rid of that, the switchover goes on. Nothing for other plans, or if the promotion was sent.
+std::optional<PlanRunner::Next> PlanRunner::settleEarlyAttach(const QList<Ended> &ended)
+{
+    const bool isAttach = attachesBeforePromotion(ended.first().record.step);
+    const auto attach =
+        std::ranges::find_if(m_done, [](const StepRecord &one) { return attachesBeforePromotion(one.step); });
+    const bool isEarly = attach != m_done.end() || m_postponedAttach >= 0;
+    bool mayRollBack = isEarly && m_former.isEmpty() && (isAttach || didNothing(ended.first()));
+    if (mayRollBack && attach != m_done.end())
+        takeBackOne(*attach, mayRollBack);
+    if (!mayRollBack) {
+        m_unrestored.removeIf([](const StepRecord &one) { return attachesBeforePromotion(one.step); });
+        return m_isAbandoned ? Next::Stop : isAttach ? std::optional(Next::Stage) : std::nullopt;
+    }
+    m_result.pastNoReturn = false;
+    takeBack(m_done);
+    return Next::Stop;
 }
 
 /// A promotion that may have happened is not rolled back. Under a policy or in a switchover, the other replicas have left the old master,

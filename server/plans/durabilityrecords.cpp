@@ -7,6 +7,8 @@
 #include "model/planning/changes/rejoining.h"
 #include "server/store/tables/serverrecordtable.h"
 
+#include <thread>
+
 namespace baton {
 
 using namespace Qt::StringLiterals;
@@ -131,6 +133,17 @@ Result<bool> DurabilityRecords::prepare(const Plan &plan, const Step &step, cons
     if (!stored.ok() && (!isPromoted || step.kind == StepKind::SetWriteable))
         return stored.error();
     return needs;
+}
+
+void DurabilityRecords::awaitRemoval(const Plan &rebuild) const
+{
+    const auto hasItAndAnother = [&](const InstanceKey &master) {
+        const std::optional<DurabilityRecord> record = plans.recordOf(master).valueOr({}).record.durability;
+        return record && record->replicas.contains(rebuild.order.server) && record->replicas.size() > 1;
+    };
+    const Deadline patience{clock.now() + 5s};
+    while (std::ranges::any_of(rebuild.managedMasters, hasItAndAnother) && !patience.passed(clock.now()))
+        std::this_thread::sleep_for(100ms);
 }
 
 bool DurabilityRecords::needsSemiSync(const InstanceKey &server) const

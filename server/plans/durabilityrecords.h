@@ -25,6 +25,8 @@ struct DurabilityRecords {
     Result<bool> prepare(const Plan &plan, const Step &step, const Instance &target, bool isPromoted) const;
     /// The latter alone, for a rollback. True in doubt.
     bool needsSemiSync(const InstanceKey &server) const;
+    /// Gives DurabilityKeeper a moment to take the server out of its master's record, because it would block a failover while it is down.
+    void awaitRemoval(const Plan &rebuild) const;
 };
 
 } // namespace baton

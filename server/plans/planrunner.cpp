@@ -198,6 +198,13 @@ PlanRunner::Next PlanRunner::pass(int index)
     }
     if (stage.pointOfNoReturn && !m_result.pastNoReturn && !mayPassNoReturn(index))
         return Next::Stop;
+    const Step first = stage.steps.value(0);
+    if (attachesBeforePromotion(first) && m_delegate.keepsOldMasterLocked()) {
+        m_postponedAttach = index;
+        return Next::Stage;
+    }
+    if (first.kind == StepKind::ResetReplication && m_postponedAttach >= 0)
+        (void)absorb(runStage(std::exchange(m_postponedAttach, -1)));
     if (m_result.pastNoReturn && index > m_passedAt)
         awaitHandshakes();
     m_delegate.reached(m_result);
@@ -215,7 +222,7 @@ PlanRunner::Next PlanRunner::pass(int index)
         takeBack(m_done);
         return Next::Stop;
     }
-    if (stage.pointOfNoReturn && m_result.plan.successor.isValid())
+    if (stage.pointOfNoReturn && m_result.plan.successor.isValid() && !attachesBeforePromotion(first))
         readSuccessor();
     return Next::Stage;
 }
@@ -248,6 +255,8 @@ PlanRunner::Next PlanRunner::goOnWithout(int index, const QList<Ended> &ended)
     const bool promotes = m_result.plan.stages.at(index).pointOfNoReturn;
     if (!m_result.pastNoReturn && chooseAnother(ended))
         return Next::NewPlan;
+    if (const auto next = promotes ? settleEarlyAttach(ended) : std::nullopt)
+        return *next;
     if (promotes && acceptsWritesAllTheSame(ended)) {
         readSuccessor();
         return Next::Stage;
@@ -389,7 +398,7 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
     }
     if (isServerStep(step.kind)) {
         Promotion replacedBy;
-        if (step.kind == StepKind::Attach && m_result.successorBinlog.isEmpty()) {
+        if (step.kind == StepKind::Attach && m_result.successorBinlog.isEmpty() && !attachesBeforePromotion(step)) {
             const Result<Promotion> recorded = m_records.plans.promotionOver(step.target);
             if (!recorded.ok())
                 return {recorded.error(), recorded.error().message};
@@ -433,6 +442,8 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
         // A rebuild's hook can take hours, in which DurabilityKeeper may need the server's lock.
         if (!m_result.plan.successor.isValid())
             m_jobs.endSessions();
+        if (step.hooks == kRebuildHooks)
+            durability().awaitRemoval(m_result.plan);
         const Status ran = m_delegate.runHooks(step);
         return {ran, ran.ok() ? QStringLiteral("%1 done").arg(step.hooks) : ran.error().message};
     }

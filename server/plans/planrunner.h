@@ -49,6 +49,8 @@ public:
     virtual void promotedAt(const Coordinates &) {}
     /// Called for each step that succeeds before the point of no return. An error if its success shows that the plan is mistaken.
     virtual Status objectionTo(const Step &) { return Done{}; }
+    /// Whether clients that ignore read_only were found on the old master, so that it has to stay locked until after the promotion.
+    virtual bool keepsOldMasterLocked() const { return false; }
     virtual Status runHooks(const Step &step);
     /// Carries out a FetchFromLogs: gives its target what the logs of the failed server hold from
     /// `from` on; empty when that place is unknown.
@@ -186,6 +188,7 @@ private:
     bool acceptsWritesAllTheSame(const QList<Ended> &ended);
     std::optional<Next> settleDoubt(int index, const Ended &promotion);
     Next keepCandidate();
+    std::optional<Next> settleEarlyAttach(const QList<Ended> &ended);
     void takeBack(QList<StepRecord> done);
     void recordLeftovers(bool isSuccessful);
     void note(const QString &message) { m_delegate.note(message); }
@@ -208,6 +211,7 @@ private:
     QList<StepRecord> m_inHandshake; ///< those of m_done for which awaitHandshakes() has to wait
     QList<StepRecord> m_unrestored;  ///< see PlanEnd
     int m_passedAt = -1;             ///< the stage at which this execution passed the point of no return
+    int m_postponedAttach = -1;      ///< the stage, see PlanDelegate::keepsOldMasterLocked()
     bool m_isAnnounced = false;      ///< the delegate takes that point for passed
     QSet<int> m_alreadyDone;         ///< ids of the newest revision that need not be repeated
     Mailbox<Decision> m_unstored;    ///< see Execution::unstored

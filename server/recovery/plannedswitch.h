@@ -21,6 +21,7 @@ public:
                   std::function<bool()> isEnding, TrafficControl *traffic, std::function<bool()> isMasterLost);
 
     Status stillStands() override;
+    bool keepsOldMasterLocked() const override { return !m_endedWriters.isEmpty(); }
     void passingNoReturn(const Plan &plan) override { m_told.passingNoReturn(plan); }
     void reached(const Execution &soFar) override { m_told.reached(soFar); }
     void promotedAt(const Coordinates &binlog) override;

@@ -11,6 +11,7 @@
 #include "model/planning/singlemaster.h"
 #include "model/topology/fedmasters.h"
 #include "server/core/log.h"
+#include "server/recovery/failedcluster.h"
 #include "server/recovery/failover.h"
 #include "server/steps/checks/freshlook.h"
 
@@ -21,59 +22,6 @@ namespace {
 Result<Plan> leanPlan(Result<Plan> plan, const HookRunner &hooks)
 {
     return plan.ok() ? withoutIdleHooks(std::move(plan).value(), hooks) : plan;
-}
-
-/// A server can go down for its rebuild before a probe has seen that it has left the cluster. The rebuild has locked it, so a recovery
-/// that included it could not start.
-Cluster withoutCopiedServers(Cluster cluster, PlanTable &plans)
-{
-    const auto isReplicaAndDown = [](const ServerPtr &one) {
-        return one->instance.isReplica() && !one->observation.valid();
-    };
-    if (std::ranges::none_of(cluster.servers, isReplicaAndDown))
-        return cluster;
-    const QSet<InstanceKey> copied = serversBeingCopied(plans.runningPlans().valueOr({}));
-    cluster.servers.removeIf(
-        [&](const ServerPtr &one) { return isReplicaAndDown(one) && copied.contains(one->key()); });
-    return cluster;
-}
-
-/// The servers whose state decides: the failed server's replicas, itself if it answers, the members
-/// of its group and, if it is a replica, its master and siblings, which could take its replicas.
-QList<ServerPtr> concernedBy(const Cluster &cluster, const Finding &finding)
-{
-    QList<ServerPtr> servers = readersOf(cluster, finding.key());
-    const ServerPtr failed = cluster.find(finding.key());
-    const auto add = [&](const ServerPtr &server) {
-        if (server && server != failed && !servers.contains(server))
-            servers << server;
-    };
-    if (failed && finding.facts.lastCheckValid)
-        servers << failed;
-    for (const ServerPtr &member : failed && failed->instance.belongsToGroup() ? cluster.servers : QList<ServerPtr>()) {
-        if (member->instance.group.id() == failed->instance.group.id())
-            add(member);
-    }
-    const InstanceKey above = failed ? failed->instance.replication.master : InstanceKey{};
-    if (const ServerPtr master = cluster.find(above)) {
-        add(master);
-        for (const ServerPtr &sibling : cluster.replicasOf(above))
-            add(sibling);
-    }
-    return servers;
-}
-
-/// Replicas of the failed server that it did not have before.
-QStringList followersBeside(const Cluster &before, const Cluster &now, const InstanceKey &failed)
-{
-    const QList<ServerPtr> known = readersOf(before, failed);
-    QStringList more;
-    for (const ServerPtr &reader : readersOf(now, failed)) {
-        const auto isSame = [&](const ServerPtr &one) { return one->key() == reader->key(); };
-        if (std::none_of(known.cbegin(), known.cend(), isSame))
-            more << reader->key().toString();
-    }
-    return more;
 }
 
 /// Why a recovery begins, and what it is to do.
@@ -318,6 +266,9 @@ RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &tree, 
                 {Gate::EvidenceLacking,
                  QStringLiteral("%1 was found to replicate from it, too").arg(more.join(u", ")),
                  {}}};
+    if (const QString why = planner->replacesMaster ? QString() : whyOutdated(*cluster, finding, m_parts.plans);
+        !why.isEmpty())
+        return {false, false, {Gate::EvidenceLacking, why, {}}};
     Forecast known = forecast(*planner, finding, cluster, settings->policy, order);
     if (known.plan.ok() && order && !order->confirmed.isEmpty() && order->confirmed != known.plan->hash())
         return {false,

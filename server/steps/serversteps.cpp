@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/serversteps.h"
 
+#include "model/durability/masterchange.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/changes/serverchanges.h"
 #include "model/planning/plan/planwords.h"
@@ -206,9 +207,10 @@ constexpr std::array kServerSteps{
             [](ServerJob &job, const Task &t) {
                 Entrance entrance = t.entrance;
                 entrance.master = t.address.keyFor(job.instance.replication);
-                return attachWithoutEvents(job, entrance, t.step.starts, t.clock, t.deadline);
+                return withoutHold(
+                    job, [&] { return attachWithoutEvents(job, entrance, t.step.starts, t.clock, t.deadline); });
             },
-            [](ServerJob &job, const Undoing &) { return resetReplication(job); }},
+            [](ServerJob &job, const Undoing &) { return withoutHold(job, [&job] { return resetReplication(job); }); }},
     StepRow{StepKind::StartReplication,
             [](ServerJob &job, const Task &t) { return startReplication(job, t.step, t.clock, t.deadline); }, stays},
     StepRow{StepKind::AwaitReceived, nullptr, nullptr},
@@ -432,7 +434,8 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
         if (!entrance.ok())
             return failed(entrance.error());
         task.entrance = *entrance;
-        task.entrance.place = options.promotedAt;
+        task.entrance.place =
+            attachesBeforePromotion(step) && options.promotedAt.isEmpty() ? entrance->state.binlog : options.promotedAt;
         const Promotion promotion =
             options.promotedAt.isEmpty() ? options.replacedBy : Promotion{step.other, options.promotedAt};
         task.entrance.position = positionAt(jobs, promotion);
@@ -462,7 +465,8 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
     outcome = task.watch->report(outcome);
     outcome.text += address->unusable;
     if (step.kind == StepKind::Attach)
-        outcome.text += task.entrance.unread + describeOwn(jobs, step.target, step.other);
+        outcome.text += task.entrance.unread
+            + (attachesBeforePromotion(step) ? QString() : describeOwn(jobs, step.target, step.other));
     return step.kind == StepKind::Clone && outcome.status.ok() ? cloneFrom(jobs, step, options, deadline) : outcome;
 }
 

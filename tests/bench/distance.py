@@ -32,6 +32,7 @@ from .takeover import ACCOUNT
 ACTORS = ("script", "one node", "raft")
 SWITCHOVER, KILLED, HUNG = "switchover", "master killed", "master hangs"
 BUDGETS = {SWITCHOVER: 12, KILLED: 35}
+PAIR_BUDGET = 30
 RAFT_ADDS = 8
 LIMIT = 120
 SETTINGS = ACCOUNT | {"Durability": "lossless"}
@@ -81,6 +82,14 @@ class Cluster:
         process.wait_until(lambda: int(master.sql(question)[0]["Value"]) == count, LIMIT, "too few replicas acknowledge")
 
 
+def attach_old_master(cluster: Cluster, n1: Node, n2: Node) -> None:
+    side = "slave" if cluster.kind.replica_word == "SLAVE" else "replica"
+    n1.sql(f"{cluster.kind.semi_sync_switch(False)}; SET GLOBAL rpl_semi_sync_{side}_enabled = 1")
+    if cluster.kind.family == "mariadb":
+        n1.sql("SET GLOBAL gtid_slave_pos = @@gtid_current_pos")
+    cluster.point(n1, n2)
+
+
 def by_script(cluster: Cluster) -> Iterator[tuple[str, Outage]]:
     n1, n2, n3 = cluster.sandbox.nodes
     cluster.point(n3, n2)
@@ -89,11 +98,7 @@ def by_script(cluster: Cluster) -> Iterator[tuple[str, Outage]]:
     cluster.sandbox.caught_up("n2", "n1")
     cluster.promote(n2)
     yield SWITCHOVER, cluster.outage_of_switchover()
-    side = "slave" if cluster.kind.replica_word == "SLAVE" else "replica"
-    n1.sql(f"{cluster.kind.semi_sync_switch(False)}; SET GLOBAL rpl_semi_sync_{side}_enabled = 1")
-    if cluster.kind.family == "mariadb":
-        n1.sql("SET GLOBAL gtid_slave_pos = @@gtid_current_pos")
-    cluster.point(n1, n2)
+    attach_old_master(cluster, n1, n2)
     cluster.await_acknowledgers(n2, 2)
     killed = cluster.sandbox.fault("n2", "kill9")
     cluster.point(n3, n1)
@@ -101,11 +106,22 @@ def by_script(cluster: Cluster) -> Iterator[tuple[str, Outage]]:
     yield KILLED, cluster.outage(killed, "n1")
 
 
+def pair_by_script(cluster: Cluster) -> Iterator[tuple[str, Outage]]:
+    """Nearly all of this outage is the handshake of the old master."""
+    n1, n2 = cluster.sandbox.nodes
+    n1.sql("SET GLOBAL read_only = 1")
+    cluster.sandbox.caught_up("n2", "n1")
+    cluster.promote(n2)
+    attach_old_master(cluster, n1, n2)
+    yield SWITCHOVER, cluster.outage_of_switchover()
+
+
 def await_rest(baton: Baton, master: Node) -> dict:
     """Returns the cluster's readiness, once Baton has had two rounds of probes after the last change."""
     def readiness() -> dict | None:
         return next((one for one in baton.get("v2/readiness") if one["ready"] and one["protection"]["state"] == "protected"
-                     and len(one["protection"]["acknowledgers"]) == 2 and master.address not in one["protection"]["acknowledgers"]), None)
+                     and len(one["protection"]["acknowledgers"]) == len(baton.sandbox.nodes) - 1
+                     and master.address not in one["protection"]["acknowledgers"]), None)
     baton.wait_for(readiness, LIMIT, "the cluster is not ready")
     time.sleep(6)
     return dict(baton.wait_for(readiness, LIMIT, "the cluster is not ready"))
@@ -126,10 +142,10 @@ def alarms_during(batons: list[Baton], minutes: float) -> list[str]:
 
 
 def by_baton(cluster: Cluster, batons: list[Baton], options: argparse.Namespace) -> Iterator[tuple[str, Outage]]:
-    n1, n2, _ = cluster.sandbox.nodes
+    n1, n2, *_ = cluster.sandbox.nodes
     baton = batons[0]
     baton.discover("n1")
-    baton.wait_discovered("n1", 3, LIMIT)
+    baton.wait_discovered("n1", len(cluster.sandbox.nodes), LIMIT)
     await_rest(baton, n1)
     if options.watch:
         alarms = alarms_during(batons, options.watch)
@@ -138,6 +154,8 @@ def by_baton(cluster: Cluster, batons: list[Baton], options: argparse.Namespace)
     planned = baton.api(f"{order}?plan=1", timeout=LIMIT)
     baton.get(order, timeout=LIMIT)
     yield SWITCHOVER, dataclasses.replace(cluster.outage_of_switchover(), estimate=planned["outageMicroseconds"] / 1e6)
+    if options.pair:
+        return
     baton.get("ack-all-recoveries?comment=bench")
     baton.api(f"register-candidate/{n1.host}/{n1.port}/prefer")
     ready, logged = await_rest(baton, n2), len(baton.log_text())
@@ -190,8 +208,9 @@ def tell_timeline(events: list[tuple[float, str]], outage: Outage, round_trip: f
 
 def one_round(name: str, round_trip_ms: int, actor: str, options: argparse.Namespace) -> Iterator[tuple[str, Outage]]:
     logs = ("--general-log=1", "--log-output=TABLE") if options.statements else ()
-    with Sandbox.up(options.name, flavor=name, nodes=3, semi_sync=True, netns=True, options=(*DURABLE, *logs), baton=options.baton,
-                    replace=True) as sandbox, apart(sandbox, round_trip_ms, options.unsteady), contextlib.ExitStack() as ending:
+    with Sandbox.up(options.name, flavor=name, nodes=2 if options.pair else 3, semi_sync=True, netns=True, options=(*DURABLE, *logs),
+                    baton=options.baton, replace=True) as sandbox, \
+            apart(sandbox, round_trip_ms, options.unsteady), contextlib.ExitStack() as ending:
         sandbox.master.sql("SET GLOBAL read_only = 0")  # otherwise it is known to start writable
         rate = 10 if options.watch else 200
         writers = {node.name: sandbox.writer(rate=rate, retry=1 / rate, timeout=LIMIT, nodes=[node.name], home=node.name)
@@ -201,7 +220,7 @@ def one_round(name: str, round_trip_ms: int, actor: str, options: argparse.Names
         cluster = Cluster(sandbox, writers)
         cluster.first_write("n1", 0)
         if actor == "script":
-            yield from by_script(cluster)
+            yield from (pair_by_script if options.pair else by_script)(cluster)
             return
         batons = ending.enter_context(running_nodes(sandbox, actor, options.baton))
         for event, outage in by_baton(cluster, batons, options):
@@ -209,20 +228,20 @@ def one_round(name: str, round_trip_ms: int, actor: str, options: argparse.Names
             if options.steps or options.statements:
                 statements = statements_during(sandbox, outage, round_trip_ms / 1000) if options.statements else []
                 tell_timeline(steps_during(batons[0], outage) + statements, outage, round_trip_ms / 1000)
-        lost = [row for writer in writers.values() for row in writer.lost("n1")]
+        lost = [row for writer in writers.values() for row in writer.lost("n2" if options.pair else "n1")]
         if lost:
             raise SystemExit(f"{len(lost)} acknowledged rows are lost")
 
 
 def measure(name: str, round_trip_ms: int, options: argparse.Namespace) -> Iterator[list[str]]:
     outages: dict[tuple[str, str], list[Outage]] = collections.defaultdict(list)
-    for actor in (options.actor or list(ACTORS)) * options.rounds:
+    for actor in (options.actor or list(ACTORS[:2] if options.pair else ACTORS)) * options.rounds:
         for event, outage in one_round(name, round_trip_ms, actor, options):
             _report.tell(f"{name}, {round_trip_ms} ms, {actor}, {event}: {outage.seconds * 1000:.0f} ms")
             outages[event, actor].append(outage)
     for (event, actor), all_rounds in sorted(outages.items()):
         milliseconds = statistics.median(one.seconds for one in all_rounds) * 1000
-        budget = BUDGETS.get(event, 0) + (RAFT_ADDS if actor == "raft" else 0)
+        budget = PAIR_BUDGET if options.pair else BUDGETS.get(event, 0) + (RAFT_ADDS if actor == "raft" else 0)
         trips = milliseconds / round_trip_ms
         estimates = [one.estimate * 1000 for one in all_rounds if one.estimate]
         yield [name, str(round_trip_ms), event, actor, f"{milliseconds:.0f}",
@@ -236,6 +255,7 @@ def main() -> int:
     parser.add_argument("--round-trips", type=_report.numbers, default=[2, 80], help="in milliseconds, even numbers (default: 2,80)")
     parser.add_argument("--actor", action="append", choices=ACTORS, help="repeat for more (default: all)")
     parser.add_argument("-n", "--rounds", type=int, default=5, help="each with new servers (default: 5)")
+    parser.add_argument("--pair", action="store_true", help="only a switchover, in a cluster of two servers")
     parser.add_argument("--hang", action="store_true", help="Baton's master hangs instead of being killed")
     parser.add_argument("--unsteady", action="store_true", help="the delay varies, and 1 %% of the packets is lost")
     parser.add_argument("--watch", type=float, default=0, metavar="MINUTES", help="first list Baton's false alarms for that long")

@@ -32,6 +32,7 @@ public:
     FleetPtr fleet() const override { return m_fleet.get(); }
     ProbeMemory recall(const InstanceKey &key) const override;
     void probeSoon(const QList<InstanceKey> &) override { round(); }
+    void sendWithProbe(const InstanceKey & /*key*/, const QString & /*statement*/) override { round(); }
     void awaitSeen(const QList<InstanceKey> &, Mono) override { round(); }
     bool awaitRound(Duration /*patience*/) override
     {

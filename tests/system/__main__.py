@@ -41,7 +41,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "policies", "semisyncfacts",
         "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins", "draining", "cloning",
-        "powerfailures", "laterequests", "members")
+        "powerfailures", "laterequests", "members", "plannedwork", "lockedout")
 CHAOS = ("chaos", "parting", "splitting", "pointing", "durability", "repairing")
 PUBLISHING = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging", "wrongroutes", "proxyfaults",
               "drilling", "sites", "patching", "farapart", "formerleaders")
@@ -59,14 +59,14 @@ _AS_ON_84 = ("asking", "choking", "closing", "draining", "forcing", "histories",
 SHORTER = {"mariadb": ("killing", "hanging", "allclear", *SWIFT),
            # To Baton it differs from MariaDB 10.11 only in how a hung receiver is stopped.
            "mariadb118": ("discovery", "inventory", "killing", "hanging", "mistaking", "semisync", "trusting", "moving", "switching", "returning",
-                          "salvaging", "choking", "tending", "serversettings", "allclear"),
+                          "salvaging", "choking", "tending", "serversettings", "allclear", "lockedout"),
            "mariadb105": ("discovery", "inventory", "killing", "hanging", "semisync", "moving", "switching", "returning", "tending",
                           "allclear", "policies", "enforcing"),
            "mysql97": (*(name for name in _BY_SERVER if name not in _AS_ON_84),
                        "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring", "accounts"),
            "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting", "adding", "saving", "addresses",
                        "durability", "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins",
-                       "powerfailures", "laterequests", "members"),
+                       "powerfailures", "laterequests", "members", "plannedwork", "lockedout"),
            "mysql80": _BY_SERVER,
            # Its words are what differs.
            "mysql8020": ("discovery", "asking", "logs", "inventory", "killing", "hanging", "trusting", "moving", "switching", "returning",

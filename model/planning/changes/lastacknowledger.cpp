@@ -71,7 +71,7 @@ Status replaceAcknowledgers(Plan &plan, const FleetSnapshot &fleet, const Policy
     if (std::ranges::none_of(gone, acknowledges) || std::ranges::any_of(staying, acknowledges))
         return Done{};
     staying.removeIf([](const ServerPtr &one) { return one->marks.inMaintenance; });
-    const QList<ServerPtr> spare = chooseAcknowledgers(staying, master, record, policy);
+    const QList<ServerPtr> spare = bestAcknowledgers(staying, master, record, policy);
     const QString name = master.key().toString();
     const bool isStop = stopsReplica(plan.order);
     const OnFailure onFailure = isStop ? OnFailure::Continue : OnFailure::Abort;

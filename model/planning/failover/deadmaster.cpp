@@ -302,10 +302,27 @@ MasterChange planMasterChange(const FailoverCase &c, const AcknowledgerChoice &c
     for (const ServerPtr &replica : c.replicas) {
         if (replica == c.successor || c.last.intact.contains(replica->key())
             || change.to.replicas.contains(replica->key()))
-            change.from.replicas.insert(replica->key(),
-                                        {replica->instance.serverId, replica->instance.startedAt, true});
+            change.from.replicas.insert(replica->key(), confirmedEntry(replica->instance))->mayHaveMoved = true;
     }
     return change;
+}
+
+/// These steps change nothing. They take each server's lock, and fail if it replicates from the old master after all.
+void writeDepartureChecks(PlanWriter &writer, const FailoverCase &c, const AcknowledgerChoice &choice,
+                          OnFailure onFailure)
+{
+    writer.stage(QStringLiteral("End earlier requests"));
+    for (const InstanceKey &key : c.last.departed) {
+        const ServerPtr server = findMember(c.cluster, key);
+        if (c.replicas.contains(server))
+            continue;
+        const bool isEnabled = choice.enabled.contains(key)
+            || (server->instance.semiSync.replicaEnabled && !choice.disabled.contains(key));
+        writer
+            .step(StepKind::ChangeSemiSync, key, QStringLiteral("No earlier request may attach it to the old master."),
+                  onFailure)
+            .text = isEnabled ? QStringLiteral("replica on") : QStringLiteral("replica off");
+    }
 }
 
 /// Under a durability policy. A stopped IO thread starts again with its server, so every replica that can acknowledge gets another
@@ -337,6 +354,8 @@ QList<InstanceKey> writeFencedPromotion(PlanWriter &writer, Plan &plan, const Fa
         writeReadingOfLogs(writer, c);
     writer.endSemiSyncWaits(early);
     writeAcknowledgerChoice(writer, choice, OnFailure::Continue);
+    const OnFailure orAbort = change.needsProof ? OnFailure::Abort : OnFailure::Continue;
+    writeDepartureChecks(writer, c, choice, orAbort);
     writer.stage(QStringLiteral("Take the replicas from the old master"));
     const OnFailure onFailure = change.needsProof ? OnFailure::Abort : OnFailure::LoseTarget;
     for (const ServerPtr &replica : c.replicas) {
@@ -345,7 +364,7 @@ QList<InstanceKey> writeFencedPromotion(PlanWriter &writer, Plan &plan, const Fa
         else if (replica == c.successor || (change.from.replicas.contains(replica->key()) && isReachable(*replica)))
             writer.step(StepKind::DetachMasterHost, replica->key(),
                         QStringLiteral("It must not acknowledge for the old master again, even after a restart."),
-                        change.needsProof ? OnFailure::Abort : OnFailure::Continue);
+                        orAbort);
     }
     writer.stage(QStringLiteral("Promote"), true);
     writer.step(StepKind::SetWriteable, successor, QStringLiteral("It is the master from here on."), OnFailure::Abort);

@@ -225,16 +225,16 @@ void writeSemiSyncRestore(PlanWriter &writer, const Cluster &cluster, const Serv
     const SemiSync &semiSync = master.instance.semiSync;
     const int needed = std::max(1, semiSync.waitForReplicaCount);
     QList<ServerPtr> replicas = cluster.replicasOf(master.key());
-    replicas.removeIf([](const ServerPtr &one) {
+    const bool isManaged = durabilityOf(master) != nullptr; // then SetWriteable switches semi-sync on
+    replicas.removeIf([isManaged](const ServerPtr &one) {
         const Replication &link = one->instance.replication;
-        return !answersNow(*one).ok() || !one->instance.semiSync.replicaEnabled || link.ioThread == ThreadState::Stopped
-            || link.sqlThread != ThreadState::Running;
+        return !answersNow(*one).ok() || !(isManaged || one->instance.semiSync.replicaEnabled)
+            || link.ioThread == ThreadState::Stopped || link.sqlThread != ThreadState::Running;
     });
     // Baton may not have seen the restart, because it was down itself or had forgotten the server.
     constexpr qint64 kRecentSeconds = 3600;
     const bool isPrepared = semiSync.waitsAfterSync && semiSync.masterTimeoutMs >= kLosslessTimeoutMs
         && master.instance.readOnly && !master.instance.isReplica() && master.instance.uptimeSeconds < kRecentSeconds;
-    const bool isManaged = durabilityOf(master) != nullptr; // then SetWriteable switches semi-sync on
     if (isManaged ? replicas.isEmpty() || !master.instance.readOnly
                   : !(master.observation.past.lostSemiSync || isPrepared) || !semiSync.available
                 || semiSync.masterEnabled || replicas.size() < needed)

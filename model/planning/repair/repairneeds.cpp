@@ -4,7 +4,6 @@
 
 #include "model/analysis/receivererror.h"
 #include "model/durability/serverrecord.h"
-#include "model/durability/upkeep.h"
 #include "model/membership/semisyncuse.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/claims.h"
@@ -48,7 +47,8 @@ bool waitsToConnect(const Replication &link)
         return false;
     const bool isOfNetwork = isConnectError(error) || isLostConnection(error);
     if (link.ioThread == ThreadState::Other)
-        return lacksKeyOfMaster(link) || (isOfNetwork && link.connectRetrySeconds > kShortRetrySeconds);
+        return lacksKeyOfMaster(link)
+            || ((isOfNetwork || error == kTooManyConnections) && link.connectRetrySeconds > kShortRetrySeconds);
     return isOfNetwork ? link.lastIoError.contains(kLastAttempt) : isHandshakeError(error);
 }
 
@@ -89,9 +89,7 @@ static std::optional<QList<RepairNeed>> needsForNewSource(const FleetSnapshot &f
     const Instance &instance = server.instance;
     if (policy.rejoinOldMaster && instance.readOnly && isFormerMasterAlone(server)) {
         const ServerPtr successor = successorOf(fleet, server.key());
-        // The record cannot tell so short a run from the next one, so it would block a failover until the rejoin has ended.
-        const bool isTooEarly = successor && durabilityOf(*successor) && instance.uptimeSeconds < kShortestRunSeconds;
-        const bool waits = isTooEarly || (successor && !successor->observation.valid());
+        const bool waits = successor && !successor->observation.valid();
         return waits ? QList<RepairNeed>() : QList{needOf(Rejoin, successor)};
     }
     if ((policy.rejoinOldMaster || hasMissedFailover(server)) && claimHolder(server, ClaimKind::Restart).isEmpty()) {

@@ -135,6 +135,14 @@ std::optional<PendingRepair> remainderBelowNewMaster(const FleetSnapshot &fleet,
                                                      const Server &server)
 {
     const ServerPtr source = masterOf(fleet, server.key());
+    // The old master of a switchover whose new master has failed before the attach.
+    const bool awaitsAttach = !server.instance.isReplica() && server.instance.readOnly && !repair.isRollback
+        && repair.source == repair.master;
+    if (const ServerPtr master = awaitsAttach ? successorOf(fleet, repair.master) : nullptr;
+        master && master->key() != server.key()) {
+        repair.source = repair.master = master->key();
+        return repair;
+    }
     if (!source || isLostInRecovery(source->marks) || !fleet.find(repair.master))
         return std::nullopt;
     const auto isPresent = [&](const InstanceKey &one) { return fleet.keyOf(one) == source->key(); };

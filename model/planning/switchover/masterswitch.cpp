@@ -240,6 +240,10 @@ Status writeHandover(ChangeWriter &writer, const Handover &h)
                   OnFailure::Abort)
             .text = QString::number(wanted);
     };
+    // The old master has no source yet, so its replica side can be enabled while writes go on.
+    const bool attachesFirst = choice && waitsForOldMaster(writer.plan());
+    if (attachesFirst)
+        writeAcknowledgerChoice(stages, {.enabled = choice->enabled}, OnFailure::Abort);
     // The successor's replication is stopped only after its promotion: nothing comes from a master that takes no writes, and stopping it
     // may take longer than all the rest.
     writeStop(stages, h);
@@ -259,7 +263,8 @@ Status writeHandover(ChangeWriter &writer, const Handover &h)
     if (!h.needed.isEmpty())
         BATON_CHECK(writer.move(h.needed, successor, MethodsAllowed::Any, Unable::EndsIt));
     if (choice)
-        writeAcknowledgerChoice(stages, *choice, OnFailure::Abort);
+        writeAcknowledgerChoice(stages, attachesFirst ? AcknowledgerChoice{.disabled = choice->disabled} : *choice,
+                                OnFailure::Abort);
     stages.stage(QStringLiteral("Pre-failover hooks"));
     stages.hooks(QStringLiteral("PreFailoverProcesses"), QStringLiteral("Hooks may refuse the switchover."),
                  OnFailure::Abort);
@@ -272,6 +277,13 @@ Status writeHandover(ChangeWriter &writer, const Handover &h)
         stages.step(StepKind::DetachMasterHost, successor,
                     QStringLiteral("If it fails once it is the master, it must not be taken for a replica."),
                     OnFailure::Abort);
+    }
+    if (attachesFirst) {
+        Step &attach = writer.attachFormerMaster(*h.master, successor, OnFailure::Abort);
+        attach.text = kBeforePromotion;
+        attach.why =
+            QStringLiteral("It is the only server that will acknowledge, so it connects before the first write.");
+        writer.plan().stages.last().pointOfNoReturn = true;
     }
     stages.stage(QStringLiteral("Promote"), true);
     stages.step(StepKind::SetWriteable, successor, QStringLiteral("It is the master from here on."), OnFailure::Abort);
@@ -287,7 +299,10 @@ void attachMaster(ChangeWriter &writer, const Handover &h)
     const InstanceKey master = h.master->key();
     const InstanceKey successor = h.successor->key();
     const Status may = canReplicateFrom(*h.master, *h.successor, h.policy);
-    if (may.ok()) {
+    if (!may.ok()) {
+        plan.warn(u"left-detached", QStringLiteral("%1 stays read-only and without a master: %2"),
+                  {master.toString(), may.error().message});
+    } else if (!waitsForOldMaster(plan)) {
         writer.attachFormerMaster(*h.master, successor, OnFailure::LoseTarget).starts =
             h.startsMaster ? Threads::Both : Threads::None;
         if (!h.startsMaster)
@@ -295,9 +310,6 @@ void attachMaster(ChangeWriter &writer, const Handover &h)
                       QStringLiteral("%1 will point to %2 and not replicate until somebody starts its "
                                      "replication there; %3 starts it by itself"),
                       {master.toString(), successor.toString(), kSwitchAutoCommand.toString()});
-    } else {
-        plan.warn(u"left-detached", QStringLiteral("%1 stays read-only and without a master: %2"),
-                  {master.toString(), may.error().message});
     }
     writer.place(*h.successor, {});
     stages.stage(QStringLiteral("Reset replication"));

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/upkeep.h"
 #include "model/readiness/protection.h"
 #include "model/text/simpleduration.h"
 #include "model/topology/fleetquestions.h"
@@ -136,13 +137,13 @@ static HttpReply bulkInstances(const HandlerParts &parts)
     return jsonReply(fleet->servers.isEmpty() ? QByteArray("null") : toJson(fleet->servers.keys()));
 }
 
-/// Ends the durability policy of a cluster that is about to be forgotten as a whole. Returns a warning if a policy stays in effect.
+/// Ends the durability policy of a cluster that is about to be forgotten as a whole. Returns what to restore then, or a warning if a policy stays in effect.
 static QString endPolicyOf(const HttpPorts &ports, const ClusterPtr &cluster, const ServerPtr &server, bool isWhole)
 {
     const QString warning = server ? warningOfForget(*server) : QString();
     const bool isEnded = !warning.isEmpty() && (isWhole || cluster->servers.size() == 1) && ports.endPolicy
         && ports.endPolicy(server->key());
-    return isEnded ? QString() : warning;
+    return isEnded ? adviceAfterPolicy(server->instance) + u'.' : warning;
 }
 
 static void forget(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)

@@ -273,6 +273,9 @@ void ReadinessKeeper::tick(bool leads)
     forEachDue(*fleet, leads, [&](const ClusterPtr &cluster) {
         for (const ClusterPtr &tree : withFedTrees(cluster)) {
             auto readiness = judge(*tree, contextFor(*tree, node, *standing), rehearsal);
+            if (readiness && !readiness->ready() && readiness->protection.isWanted()
+                && isHandingOver(*tree, m_clock.wall()))
+                continue;
             shareProtection(*tree, readiness, leads);
             if (triesServers && readiness)
                 tryOut(tree, *readiness);

@@ -101,6 +101,14 @@ bool isAloneOnPurpose(const FleetSnapshot &fleet, const InstanceKey &master, con
     return (reason == u"alone" || reason == u"unconfirmed") && cluster && isUnprotectedOnPurpose(fleet, *cluster);
 }
 
+/// What keeps a master from being replaced, unless a person has ordered that or another alert reports it. Null if there is none.
+const GateVerdict *unorderedBlocker(const Readiness &readiness, const FleetSnapshot &fleet)
+{
+    const auto found = std::ranges::find(readiness.blockers, Gate::NoCandidate, &GateVerdict::gate);
+    const ClusterPtr cluster = found == readiness.blockers.cend() ? nullptr : fleet.clusterOf(readiness.master);
+    return cluster && !isUnprotectedOnPurpose(fleet, *cluster) ? &*found : nullptr;
+}
+
 ServerPtr serverOfAlert(const FleetSnapshot &fleet, const QJsonObject &data)
 {
     return fleet.find(InstanceKey::parse(data[u"server"].toString()).valueOr({}));
@@ -230,9 +238,18 @@ Alerts durabilityAlerts(const QList<Readiness> &clusters, const FleetSnapshot &f
         const QString server = one.master.toString(), key = alertKey(kDurabilityAlert, server);
         if (!master->observation.valid() && open.contains(key))
             alerts.insert(key, open.value(key));
-        if (!master->observation.valid() || protection.state == ProtectionState::Protected)
+        if (!master->observation.valid())
             continue;
         const QString cluster = one.clusterAlias.isEmpty() ? one.clusterName : one.clusterAlias;
+        if (protection.state == ProtectionState::Protected) {
+            if (const GateVerdict *blocker = unorderedBlocker(one, fleet))
+                alerts.insert(
+                    key,
+                    alertData({{u"cluster"_s, cluster}, {u"server"_s, server}, {u"reason"_s, toString(blocker->gate)}},
+                              false, u"%1 would not be replaced"_s.arg(server),
+                              u"No replica would take over from %1: %2"_s.arg(server, asSentence(blocker->why))));
+            continue;
+        }
         alerts.insert(key,
                       alertData({{u"cluster"_s, cluster}, {u"server"_s, server}, {u"reason"_s, protection.reason}},
                                 protection.state == ProtectionState::Alone, u"writes on %1 not protected"_s.arg(server),

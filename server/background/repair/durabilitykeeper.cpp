@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/durabilitykeeper.h"
 
+#include "model/durability/connectionlimit.h"
 #include "model/durability/eligibility.h"
+#include "model/durability/masterchange.h"
 #include "model/gtid/transactions.h"
 #include "model/membership/currentmaster.h"
-#include "model/membership/memberidentity.h"
 #include "model/planning/claims.h"
 #include "model/readiness/protection.h"
 #include "server/background/repair/durabilityservers.h"
@@ -46,6 +47,7 @@ struct DurabilityKeeper::Round {
     QSet<InstanceKey> silent{}; ///< replicas that have not responded in time once, and are not waited for again
     /// opened() of the connection that had the master's lock when the record was read.
     std::optional<std::chrono::steady_clock::time_point> locked{};
+    QHash<InstanceKey, AckReplica> earlierRuns{}; ///< see DurabilityView
     Mono masterBusySince = kNever; ///< when a plan was first seen to work on the master; kNever while none does
 
     bool waitsForPlan(bool isMasterBusy, Mono now)
@@ -140,7 +142,9 @@ DurabilityView DurabilityKeeper::viewOf(const Cluster &cluster, const Server &ma
     view.hasSecondMaster = unacknowledgedFor(master) > 0s && !currentMaster(cluster).promoted.isEmpty();
     for (const auto &[key, at] : history.tried.asKeyValueRange()) {
         // A forgotten replica that is still listed after that is alive, and would only reconnect again and again.
-        if (view.now - at < kRetryReplicaAfter || !cluster.find(key))
+        const ServerPtr replica = cluster.find(key);
+        const bool hasReturned = replica && replica->observation.valid() && replica->observation.roleSince > at;
+        if (!replica || (view.now - at < kRetryReplicaAfter && !hasReturned))
             view.triedLately << key;
         if (view.now - at < kReconnectsWithin)
             view.reconnecting << key;
@@ -159,7 +163,8 @@ void DurabilityKeeper::tick(const Admit &admit)
     for (const ClusterPtr &cluster : fleet->clusters) {
         for (const ServerPtr &server : cluster->servers) {
             const std::optional<DurabilityRecord> &record = server->marks.record->durability;
-            if (!record && (!isConfigured || server->depth > 0))
+            const bool hasRaisedLimit = server->observation.valid() && server->marks.record->connectionLimit;
+            if (!record && !hasRaisedLimit && (!isConfigured || server->depth > 0))
                 continue;
             const InstanceKey key = server->key();
             watchReplicasOfReplaced(*cluster, *server);
@@ -171,8 +176,10 @@ void DurabilityKeeper::tick(const Admit &admit)
                     const Status done = tidyRecord(key);
                     return {1s, done.ok() ? QString() : done.error().message};
                 });
-            } else if (isMaster && server->observation.valid()
-                       && nextDurabilityStep(viewOf(*cluster, *server, *policy)).action != DurabilityAction::None) {
+            } else if (hasRaisedLimit
+                       || (isMaster && server->observation.valid()
+                           && (nextDurabilityStep(viewOf(*cluster, *server, *policy)).action != DurabilityAction::None
+                               || needsConnection(*cluster, *server, DurabilityAction::None)))) {
                 const bool mayGoAlone = record && record->policy == DurabilityPolicy::Lossless
                     && server->observation.unacknowledgedSince != kNever;
                 m_attempts.begin(
@@ -220,107 +227,53 @@ bool DurabilityKeeper::endPolicy(const InstanceKey &master)
     return false;
 }
 
-/// A replica that returns connects to its old master. If that one is only cut off from Baton, its commits complete again.
-void DurabilityKeeper::watchReplicasOfReplaced(const Cluster &cluster, const Server &master)
-{
-    for (const ServerPtr &replica : acknowledgersOfReplaced(cluster, master)) {
-        if (currentMaster(cluster).mayHavePassedTo(master.key()) || isStranger(cluster, master))
-            return;
-        const InstanceKey key = replica->key();
-        // Also one that is not connected yet: its move to the new master may fail.
-        if (!replica->observation.valid()) {
-            m_parts.watch.probeSoon({key});
-        } else if (replica->instance.replication.ioThread != ThreadState::Stopped) {
-            m_attempts.begin(key, [this, key, source = master.key()]() -> Attempts::End {
-                const Status done = stopAcknowledging(key, source);
-                return {500ms,
-                        done.ok() ? QString()
-                                  : u"Cannot stop %1 from acknowledging for the replaced master %2: %3"_s.arg(
-                                      key.toString(), source.toString(), done.error().message)};
-            });
-        }
-    }
-}
-
-Status DurabilityKeeper::stopAcknowledging(const InstanceKey &replica, const InstanceKey &master)
-{
-    BATON_TRY(stored, m_parts.plans.recordOf(master));
-    if (!stored.record.durability || !stored.record.durability->successor.isValid())
-        return Done{};
-    return onIdleReplica(replica, master, [replica, master](ServerJob &job) -> Status {
-        const ThreadState ioThread = job.instance.replication.ioThread;
-        BATON_CHECK(stopReceiver(job).status);
-        if (ioThread != ThreadState::Running)
-            return Done{};
-        logError(
-            u"%1 was acknowledging for the replaced master %2, so its IO thread is stopped. Commits that %2 has completed meanwhile are not on the new master."_s
-                .arg(replica.toString(), master.toString()));
-        return Done{};
-    });
-}
-
-/// A former master whose semi-sync was not switched off would wait for an acknowledgement of the first transaction that it applies.
-void DurabilityKeeper::releaseLockedReplicas(const Cluster &cluster, const Server &master)
-{
-    for (const ServerPtr &replica : durabilityOf(master) ? cluster.replicasOf(master.key()) : QList<ServerPtr>()) {
-        if (!replica->observation.valid() || !replica->instance.semiSync.lacksReplicas() || replica->isCoMaster)
-            continue;
-        m_attempts.begin(replica->key(), [this, key = replica->key(), source = master.key()]() -> Attempts::End {
-            const Status done = onIdleReplica(key, source, [](ServerJob &job) {
-                return job.instance.readOnly ? changeSemiSync(job, u"master off"_s).status : Status(Done{});
-            });
-            return {1s,
-                    done.ok() ? QString()
-                              : u"Cannot switch off the master side of semi-sync on %1: %2"_s.arg(
-                                  key.toString(), done.error().message)};
-        });
-    }
-}
-
-/// Runs `work` with the replica's lock, if it still replicates from that master, and no plan is changing it or replacing the master.
-Status DurabilityKeeper::onIdleReplica(const InstanceKey &replica, const InstanceKey &master,
-                                       const std::function<Status(ServerJob &)> &work)
-{
-    BATON_TRY(plans, m_parts.plans.runningPlans());
-    const PlanActivity activity = activityOf(plans, master);
-    // A hook may start its copy as a replica, and go on for a long time.
-    if (activity.isBeforePromotion || (activity.busy - serversBeingCopied(plans)).contains(replica))
-        return Done{};
-    ServerJobs jobs = newJobs();
-    Status done = withLock(jobs, replica, [fleet = m_parts.watch.fleet(), master, work](ServerJob &job) {
-        return fleet->keyOf(job.instance.replication.master) == master ? work(job) : Status(Done{});
-    });
-    m_parts.watch.probeSoon({replica});
-    return done;
-}
-
-/// For a server with a record that is no reachable master.
-Status DurabilityKeeper::tidyRecord(const InstanceKey &key)
-{
-    BATON_TRY(stored, m_parts.plans.recordOf(key));
-    BATON_TRY(activity, activityAt(key));
-    // Whoever resumes an interrupted plan tells by the old master's record whether the promotion stands.
-    if (!stored.record.durability || activity.isMasterChangeOpen || activity.busy.contains(key))
-        return Done{};
-    // It may have been promoted since its last probe.
-    const Mono asked = m_parts.clock.now();
-    m_parts.watch.awaitSeen({key}, asked);
-    const ClusterPtr cluster = m_parts.watch.fleet()->clusterOf(key);
-    const ServerPtr server = cluster ? cluster->find(key) : nullptr;
-    if (!server)
-        return Done{};
-    if (hasLeftoverRecord(*server) && server->observation.lastComplete >= asked)
-        return store(stored, std::nullopt);
-    const std::optional<DurabilityRecord> noted = withDiscardedRelayLogs(*cluster, *stored.record.durability);
-    return noted ? store(stored, noted) : Status(Done{});
-}
-
 /// Whether a rolling restart explains the error.
 static bool isOfRestart(const Error &error, const QList<ServerPtr> &replicas)
 {
     return isConnectionError(error.native) && std::ranges::any_of(replicas, [&error](const ServerPtr &one) {
                return !claimHolder(*one, ClaimKind::Restart).isEmpty() && error.message.contains(one->key().toString());
            });
+}
+
+Status DurabilityKeeper::adjustConnectionLimit(const InstanceKey &key, const Policy &policy)
+{
+    constexpr Duration kTimeToConnect = 5s;
+    const ClusterPtr cluster = m_parts.watch.fleet()->clusterOf(key);
+    const ServerPtr known = cluster ? m_parts.watch.fleet()->find(key) : nullptr;
+    if (!known || !known->observation.valid()
+        || !(known->instance.isAtConnectionLimit || known->marks.record->connectionLimit))
+        return Done{};
+    const Mono now = m_parts.clock.now();
+    if (needsConnection(*cluster, *known, nextDurabilityStep(viewOf(*cluster, *known, policy)).action)) {
+        const std::lock_guard lock(m_mutex);
+        m_histories[key].needsRoomUntil = now + kTimeToConnect;
+    }
+    BATON_TRY(stored, m_parts.plans.recordOf(key));
+    m_parts.watch.awaitSeen({key}, now);
+    const ServerPtr seen = m_parts.watch.fleet()->find(key);
+    if (!seen || seen->observation.lastComplete < now)
+        return Done{};
+    Server server = *seen;
+    server.marks.record = SharedRecord(stored.record);
+    const std::optional<LimitChange> change = nextLimitChange(server, now < historyOf(key).needsRoomUntil);
+    if (!change)
+        return Done{};
+    ServerRecord record = stored.record;
+    record.connectionLimit = change->record;
+    BATON_CHECK(changeRecords(m_parts.decisions, m_parts.nodeHost, m_parts.clock.wall(), {{stored, record}}));
+    m_parts.showRecords();
+    if (change->maxConnections == 0)
+        return Done{};
+    const QString name = key.toString(), value = QString::number(change->maxConnections);
+    if (change->maxConnections > server.instance.maxConnections)
+        logWarning(
+            u"Waiting commits have used up the connections of %1. Baton raises max_connections to %2 for a moment."_s
+                .arg(name, value));
+    else
+        logInfo(u"Baton restores max_connections=%2 on %1."_s.arg(name, value));
+    m_parts.watch.sendWithProbe(key, u"SET GLOBAL max_connections = "_s + value);
+    m_parts.watch.awaitSeen({key}, m_parts.clock.now());
+    return Done{};
 }
 
 Attempts::End DurabilityKeeper::keep(const InstanceKey &master, const Admit &admit)
@@ -330,7 +283,8 @@ Attempts::End DurabilityKeeper::keep(const InstanceKey &master, const Admit &adm
     Round round{master, *policy, jobs};
     const Mono began = m_parts.clock.now();
     while (!m_isStopping && m_parts.clock.now() - began < kLongestRound && admit(AutoAction::Durability, master)) {
-        const Result<DurabilityAction> action = runRound(round);
+        const Status adjusted = adjustConnectionLimit(master, *policy);
+        const Result<DurabilityAction> action = adjusted.ok() ? runRound(round) : adjusted.error();
         if (!action.ok() && isOfRestart(action.error(), m_parts.watch.fleet()->replicasOf(master)))
             break;
         if (!action.ok())
@@ -361,6 +315,7 @@ Result<std::optional<Cluster>> DurabilityKeeper::look(Round &round, QSet<quint32
     BATON_TRY(stored, m_parts.plans.recordOf(round.master));
     round.stored = stored;
 
+    round.earlierRuns = runsOf(m_parts.watch.fleet()->replicasOf(round.master));
     const Mono asked = m_parts.clock.now();
     m_parts.watch.awaitSeen({round.master}, asked);
     const ClusterPtr known = m_parts.watch.fleet()->clusterOf(round.master);
@@ -375,6 +330,14 @@ Result<std::optional<Cluster>> DurabilityKeeper::look(Round &round, QSet<quint32
         [&](const InstanceKey &key) { return round.silent.contains(key) || !m_parts.watch.fleet()->find(key); });
     const Mono later = m_parts.clock.now();
     m_parts.watch.awaitSeen(others, later);
+    // That does not wait for a server that was down. If the master lists it again, it is probably back.
+    const auto isReturning = [&](const InstanceKey &key) {
+        const ServerPtr server = m_parts.watch.fleet()->find(key);
+        return server && !server->observation.valid() && connected.contains(server->instance.serverId)
+            && stored.record.durability && !stored.record.durability->replicas.contains(key);
+    };
+    while (std::ranges::any_of(others, isReturning) && m_parts.clock.now() < later + 500ms)
+        std::this_thread::sleep_for(20ms);
     const FleetPtr fleet = m_parts.watch.fleet();
     Server master = *seen;
     master.marks.record = SharedRecord(stored.record);
@@ -420,7 +383,9 @@ Result<DurabilityAction> DurabilityKeeper::runRound(Round &round)
     BATON_TRY(earlier, m_parts.plans.runningPlans());
     const bool isMasterBusy = activityOf(earlier, round.master).mayChange(round.master);
     const ServerPtr known = m_parts.watch.fleet()->find(round.master);
-    if (!known || (isMasterBusy && (!known->observation.valid() || known->observation.unacknowledgedSince == kNever)))
+    const bool isReplica = known && known->instance.replication.master.isValid() && !known->isCoMaster;
+    if (!known || isReplica
+        || (isMasterBusy && (!known->observation.valid() || known->observation.unacknowledgedSince == kNever)))
         return DurabilityAction::None;
     if (round.waitsForPlan(isMasterBusy, m_parts.clock.now())
         || (isMasterBusy
@@ -430,7 +395,10 @@ Result<DurabilityAction> DurabilityKeeper::runRound(Round &round)
         return DurabilityAction::Look;
     }
     QSet<quint32> connected;
-    const Result<std::optional<Cluster>> looked = look(round, connected, isMasterBusy);
+    Result<std::optional<Cluster>> looked = look(round, connected, isMasterBusy);
+    // A replica that has just come back can be confirmed only by a later response of the master. Until then it would block a failover.
+    if (looked.ok() && *looked && hasNewRun((*looked)->replicasOf(round.master), round.earlierRuns))
+        looked = look(round, connected, isMasterBusy);
     if (!looked.ok() && looked.error().code == ErrorCode::Forbidden)
         return DurabilityAction::Look;
     BATON_TRY(cluster, looked);
@@ -443,6 +411,7 @@ Result<DurabilityAction> DurabilityKeeper::runRound(Round &round)
     watchTransfer(round, *cluster, *master);
     DurabilityView view = viewOf(*cluster, *master, round.policy);
     view.connected = connected;
+    view.earlierRuns = round.earlierRuns;
     view.busy = activity.busy;
     view.copied = serversBeingCopied(plans); // not from `earlier`: a copy may have ended before the record was read
     view.isBeforePromotion = activity.isBeforePromotion;
@@ -531,13 +500,24 @@ void DurabilityKeeper::releaseCommits(const Round &round)
     (void)unlocked.with<Done>(round.master, 500ms, requestAcknowledgement);
 }
 
+Status DurabilityKeeper::requireReceived(const InstanceKey &master, const InstanceKey &key, const Instance &replica)
+{
+    BATON_TRY(stored, m_parts.plans.recordOf(master));
+    std::optional<DurabilityRecord> record = stored.record.durability;
+    if (!record || record->successor.isValid())
+        return Error{ErrorCode::Conflict, u"%1 is being replaced"_s.arg(master.toString())};
+    accountFor(*record, key, replica);
+    return store(stored, record);
+}
+
 Status DurabilityKeeper::changeReplica(Round &round, const DurabilityStep &step)
 {
     const QString change = step.action == DurabilityAction::EnableReplica ? u"replica on"_s : u"replica off"_s;
     const auto ranBefore = std::make_shared<std::atomic<bool>>(false);
     const auto isStopped = std::make_shared<std::atomic<bool>>(false);
     round.silent.remove(step.replica); // it is back, and the next step must see this change
-    const auto work = [this, stored = round.stored, step, change, ranBefore, isStopped](ServerJob &job) -> Status {
+    const auto work = [this, master = round.master, stored = round.stored, step, change, ranBefore,
+                       isStopped](ServerJob &job) -> Status {
         BATON_CHECK(store(stored, step.record));
         *ranBefore = job.instance.replication.ioThread == ThreadState::Running;
         // Its relay log may have the only copy of a commit that it acknowledges until it stops.
@@ -545,6 +525,7 @@ Status DurabilityKeeper::changeReplica(Round &round, const DurabilityStep &step)
         if (*isStopped) {
             BATON_CHECK(stopReceiver(job).status);
             BATON_CHECK(job.look());
+            BATON_CHECK(requireReceived(master, step.replica, job.instance));
         }
         return changeSemiSync(job, change).status;
     };
@@ -553,7 +534,8 @@ Status DurabilityKeeper::changeReplica(Round &round, const DurabilityStep &step)
         && awaitRelayLogElsewhere(round.jobs, *m_parts.watch.fleet(), round.master, step.replica))
         done = withLock(round.jobs, step.replica,
                         [](ServerJob &job) { return job.link.execute(wordsFor(job.instance).startReceiver()); });
-    if (done.ok() || done.error().code == ErrorCode::Conflict || done.error().code == ErrorCode::Storage)
+    if (done.ok()
+        || (!*isStopped && (done.error().code == ErrorCode::Conflict || done.error().code == ErrorCode::Storage)))
         return done;
     // The request may have ended between its STOP and its START.
     if (*ranBefore) {

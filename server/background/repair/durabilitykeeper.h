@@ -48,6 +48,7 @@ private:
         QHash<InstanceKey, Mono> tried;
         Mono lastHelp = kNever;
         Mono lastTransfer = kNever;
+        Mono needsRoomUntil = kNever; ///< see needsConnection()
         Mono forgottenUntil = kNever; ///< no policy begins before an operator's `forget` has taken effect
     };
     struct Round;
@@ -55,6 +56,7 @@ private:
     History historyOf(const InstanceKey &master);
     DurabilityView viewOf(const Cluster &cluster, const Server &master, const Policy &policy);
     Attempts::End keep(const InstanceKey &master, const Admit &admit);
+    Status adjustConnectionLimit(const InstanceKey &key, const Policy &policy);
     Result<DurabilityAction> runRound(Round &round);
     Result<std::optional<Cluster>> look(Round &round, QSet<quint32> &connected, bool overridesPlan);
     void watchTransfer(Round &round, const Cluster &cluster, const Server &master);
@@ -64,6 +66,7 @@ private:
     ServerJobs newJobs() const;
     Status carryOut(Round &round, const DurabilityStep &step, const Cluster &cluster);
     Status store(const StoredRecord &before, std::optional<DurabilityRecord> record);
+    Status requireReceived(const InstanceKey &master, const InstanceKey &key, const Instance &replica);
     Status changeReplica(Round &round, const DurabilityStep &step);
     Status restore(Round &round, const Cluster &cluster);
     Status tidyRecord(const InstanceKey &key);

@@ -27,6 +27,24 @@ QList<InstanceKey> replicasToAsk(const Cluster &cluster, const InstanceKey &mast
     return keys;
 }
 
+QHash<InstanceKey, AckReplica> runsOf(const QList<ServerPtr> &replicas)
+{
+    QHash<InstanceKey, AckReplica> runs;
+    for (const ServerPtr &replica : replicas) {
+        if (replica->observation.valid())
+            runs.insert(replica->key(), confirmedEntry(replica->instance));
+    }
+    return runs;
+}
+
+bool hasNewRun(const QList<ServerPtr> &replicas, const QHash<InstanceKey, AckReplica> &runs)
+{
+    return std::ranges::any_of(replicas, [&runs](const ServerPtr &one) {
+        return one->observation.valid() && one->instance.semiSync.replicaEnabled
+            && !isSameRun(runs.value(one->key()), one->instance);
+    });
+}
+
 bool hasLeftoverRecord(const Server &server)
 {
     const Instance &instance = server.instance;

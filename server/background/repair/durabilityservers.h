@@ -23,4 +23,9 @@ bool hasLeftoverRecord(const Server &server);
 bool awaitRelayLogElsewhere(ServerJobs &jobs, FleetSnapshot fleet, const InstanceKey &master,
                             const InstanceKey &replica);
 
+/// confirmedEntry() of those that respond.
+QHash<InstanceKey, AckReplica> runsOf(const QList<ServerPtr> &replicas);
+/// Whether one of them has semi-sync enabled, and `runs` lacks its present run.
+bool hasNewRun(const QList<ServerPtr> &replicas, const QHash<InstanceKey, AckReplica> &runs);
+
 } // namespace baton

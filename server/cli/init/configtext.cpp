@@ -135,16 +135,22 @@ void setAlias(ConfigEditor &config, const ClusterSetup &cluster)
 }
 
 /// A value for all clusters becomes that of the filter `*`.
-void setDurability(ConfigEditor &config, const QString &alias, DurabilityPolicy policy)
+void setForCluster(ConfigEditor &config, const QString &key, const QString &alias, const QString &value,
+                   const QString &comment)
 {
-    const QString key = u"Durability"_s, filter = u"alias="_s + alias;
+    const QString filter = u"alias="_s + alias;
     JsonNode map = config.valueOf(key, Kind::Object);
     if (const JsonNode forAll = config.valueOf(key, Kind::String); !forAll.text.isEmpty())
         map.members << std::pair{u"*"_s, forAll};
     map.members.removeIf([&filter](const auto &one) { return one.first == filter; });
-    map.members << std::pair{filter, nodeOf(Kind::String, toString(policy))};
-    config.set(key, map,
-               u"Under lossless and strict, Baton manages semi-sync and fails over only if nothing is lost."_s);
+    map.members << std::pair{filter, nodeOf(Kind::String, value)};
+    config.set(key, map, comment);
+}
+
+void setDurability(ConfigEditor &config, const QString &alias, DurabilityPolicy policy)
+{
+    setForCluster(config, u"Durability"_s, alias, toString(policy),
+                  u"Under lossless and strict, Baton manages semi-sync and fails over only if nothing is lost."_s);
 }
 
 } // namespace
@@ -175,6 +181,9 @@ Result<ConfigChange> withCluster(const QByteArray &before, const ClusterSetup &c
         config.setListed(key, {u"alias="_s + cluster.alias}, false, {});
     if (cluster.durability)
         setDurability(config, cluster.alias, *cluster.durability);
+    if (cluster.failureDomain)
+        setForCluster(config, u"DurabilityFailureDomain"_s, cluster.alias, toString(*cluster.failureDomain),
+                      u"With host, a replica on the master's host acknowledges only if no other one can."_s);
     if (const QString key = u"RequireSavedTransactions"_s; !config.find(key)) {
         config.set(key, on,
                    u"An automatic rebuild waits for you if it cannot save the old master's own transactions."_s);

@@ -21,6 +21,7 @@ struct ClusterSetup {
     bool skipsVerification = false;
     bool isNamedByQuery = false;
     std::optional<DurabilityPolicy> durability{}; ///< nothing: the cluster keeps what the configuration gives it
+    std::optional<FailureDomain> failureDomain{}; ///< likewise
 };
 
 struct ConfigChange {

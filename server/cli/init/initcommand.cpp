@@ -329,6 +329,9 @@ Status setUp(const Arguments &arguments, const Dialog &dialog, const Streams &st
     cluster.autoFailover = autoFailover;
     BATON_TRY(durability, chooseDurability(found, alias, arguments, settings.policy, dialog));
     cluster.durability = durability;
+    const ConfiguredDurability before = configuredDurability(clusterOf(found, alias).first, settings.policy);
+    if (!before.isNamed && !before.failureDomain && durability.value_or(before.policy) != DurabilityPolicy::Unmanaged)
+        cluster.failureDomain = FailureDomain::Host;
     BATON_CHECK(writeConfig(cluster, config, dialog));
     return conclude(cluster, config, dialog, streams, ports);
 }

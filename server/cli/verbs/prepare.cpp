@@ -26,6 +26,7 @@ struct Preparation {
     QStringList grants; ///< for the master
     Cure automatic;
     Cure byPerson;
+    int waitCount = 0; ///< of a master that has or gets a durability policy
 
     bool changesAnything() const { return !keys.changes.isEmpty() || !grants.isEmpty() || !automatic.steps.isEmpty(); }
 };
@@ -131,8 +132,10 @@ Result<Preparation> planPreparation(const Call &call, const init::ConfigFile &co
     }
     const Policy &policy = config.settings.policy;
     if (keys.contains(u"Durability")
-        || configuredDurability(*found.cluster, policy).policy != DurabilityPolicy::Unmanaged)
+        || configuredDurability(*found.cluster, policy).policy != DurabilityPolicy::Unmanaged) {
         addKeys(init::selfRepairKeys(*found.cluster, policy));
+        plan.waitCount = found.cluster->master()->instance.semiSync.waitForReplicaCount;
+    }
     BATON_TRY(change, init::withKeys(config.content, jsonText(keys).toUtf8()));
     BATON_TRY(grants, grantsForBaton(call, config.settings, *found.cluster->master()));
     plan.keys = change;
@@ -163,6 +166,10 @@ void showPreparation(Call &call, const Preparation &plan, const QString &file)
     if (!steps.isEmpty())
         call.say(u"Baton will take these steps. The master stays writable.%1\n%2\n"_s.arg(
             steps.contains(u"SET PERSIST") ? u" Persisted values override my.cnf."_s : QString(), steps));
+    if (plan.waitCount > kPolicySemiSync.waitCount)
+        call.say(
+            u"Warning: The master's semi-sync is set to wait for %1 replicas. Under the durability policy, a commit waits for one.\n"_s
+                .arg(plan.waitCount));
     if (switchesGtidOn(plan.automatic) || switchesGtidOn(plan.byPerson))
         call.say(
             u"Warning: With GTID on, older backups can no longer be rolled forward, and a replica that is made from one "

@@ -86,6 +86,7 @@ QJsonObject clusterStatus(const Overview &all, const QJsonValue &info, const QJs
             {u"master"_s, readiness.isObject() ? nameOf(readiness[u"master"]) : name},
             {u"size"_s, info[u"CountInstances"]},
             {u"protection"_s, readiness.isObject() ? stateText(protection) : QString()},
+            {u"notes"_s, QJsonArray::fromStringList(protection.notes)},
             {u"successor"_s, readiness[u"ready"].toBool() ? nameOf(readiness[u"successor"]) : QString()},
             {u"statement"_s, readiness[u"statement"]},
             {u"published"_s, nameOf(all.published.value(alias)[u"master"])},
@@ -121,15 +122,21 @@ QString roleOf(const QJsonValue &server, const QString &master, const QString &d
     return words.join(u", ");
 }
 
-QJsonObject serverStatus(const QJsonValue &server, const QString &master, const QJsonArray &readers,
-                         const QString &detachedRole)
+QJsonObject serverStatus(const QJsonValue &server, const QJsonArray &all, const QString &master,
+                         const QJsonArray &readers, const QString &detachedRole)
 {
     const QString name = nameOf(server[u"Key"]);
     const bool isUp = server[u"IsLastCheckValid"].toBool();
     const QJsonValue lag = server[u"ReplicationLagSeconds"];
-    const QString semiSync = server[u"SemiSyncMasterStatus"].toBool()                       ? u"on"_s
-        : server[u"SemiSyncReplicaStatus"].toBool() && server[u"Slave_IO_Running"].toBool() ? u"acknowledges"_s
-                                                                                            : u"off"_s;
+    const QString source = nameOf(server[u"MasterKey"]);
+    const bool isAwaited = source == master || std::any_of(all.begin(), all.end(), [&source](const QJsonValue &one) {
+                               return nameOf(one[u"Key"]) == source && one[u"SemiSyncMasterStatus"].toBool();
+                           });
+    const bool acknowledges =
+        isAwaited && server[u"SemiSyncReplicaStatus"].toBool() && server[u"Slave_IO_Running"].toBool();
+    const QString semiSync = server[u"SemiSyncMasterStatus"].toBool() ? u"on"_s
+        : acknowledges                                                ? u"acknowledges"_s
+                                                                      : u"off"_s;
     return {{u"server"_s, name},
             {u"role"_s, roleOf(server, master, detachedRole)},
             {u"lagSeconds"_s, isUp && lag[u"Valid"].toBool() ? lag[u"Int64"] : QJsonValue()},
@@ -153,12 +160,12 @@ Result<QJsonObject> readCluster(Service &service, const QString &name)
     QJsonArray servers;
     for (const QJsonValue instance : instances.toArray())
         servers.insert(nameOf(instance[u"Key"]) == master ? 0 : servers.size(),
-                       serverStatus(instance, master, readers, {}));
+                       serverStatus(instance, instances.toArray(), master, readers, {}));
     for (const QJsonValue detached : assessment[u"detached"].toArray()) {
         BATON_TRY(key, InstanceKey::parse(detached[u"server"].toString()));
         const auto instance = service.get(u"instance/%1/%2"_s.arg(encoded(key.host), QString::number(key.port)));
         if (instance && key.toString() != master)
-            servers << serverStatus(*instance, master, readers, detached[u"role"].toString());
+            servers << serverStatus(*instance, instances.toArray(), master, readers, detached[u"role"].toString());
     }
     for (QJsonValueRef server : servers) {
         QJsonObject row = server.toObject();
@@ -275,6 +282,8 @@ QStringList clusterLines(const QJsonObject &status)
     }
     const QJsonObject routes = status[u"routes"].toObject();
     const bool isMasterUp = !status[u"servers"][0][u"semiSync"].toString().isEmpty(); // see serverStatus()
+    if (isMasterUp)
+        lines << status[u"notes"].toVariant().toStringList();
     for (auto route = routes.begin(); route != routes.end(); ++route) {
         const QString target = route.key().contains(u"(readers)") ? u"the readers"_s : status[u"published"].toString();
         if (route->toString().isEmpty())

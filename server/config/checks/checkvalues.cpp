@@ -319,15 +319,20 @@ void checkDurability(Draft &draft)
                 draft.wrongValue(name, wrong);
         }
     };
-    checkFilters(key, s.durability.keys());
+    const auto checkValues = [&](const QString &name, const QMap<QString, QString> &byFilter, auto parse,
+                                 QStringView expected) {
+        checkFilters(name, byFilter.keys());
+        for (const auto &[filter, value] : byFilter.asKeyValueRange()) {
+            const QString place = filter == u"*" ? QString() : QStringLiteral(" for \"%1\"").arg(shownValue(filter));
+            if (!parse(value))
+                draft.wrongValue(name,
+                                 QStringLiteral("expected %1%2, found \"%3\"").arg(expected, place, shownValue(value)));
+        }
+    };
+    checkValues(key, s.durability, parseDurabilityPolicy, u"unmanaged, lossless or strict");
     checkFilters(across, s.durabilityAcrossDataCenters);
-    for (const auto &[filter, value] : s.durability.asKeyValueRange()) {
-        const QString place = filter == u"*" ? QString() : QStringLiteral(" for \"%1\"").arg(shownValue(filter));
-        if (!parseDurabilityPolicy(value))
-            draft.wrongValue(
-                key,
-                QStringLiteral("expected unmanaged, lossless or strict%1, found \"%2\"").arg(place, shownValue(value)));
-    }
+    checkValues(QStringLiteral("DurabilityFailureDomain"), s.durabilityFailureDomain, parseFailureDomain,
+                u"server, host or environment");
     if (hasDurabilityPolicy(s) && !s.applyMySqlPromotionAfterMasterFailover)
         draft.warn(key,
                    QStringLiteral("all clusters stay unmanaged, because a policy needs Baton to make the new master "

@@ -93,7 +93,8 @@ QString whyUnused(const QString &key, const Settings &settings)
         || key == u"StaleSeedFailMinutes" || key == u"SeedWaitSecondsBeforeSend";
     if (needsAgents && !settings.serveAgentsHttp)
         return QStringLiteral("ServeAgentsHttp is not set");
-    if ((key == u"DurabilityAcrossDataCenters" || key == u"DurabilityAloneAfterSeconds")
+    if ((key == u"DurabilityAcrossDataCenters" || key == u"DurabilityFailureDomain"
+         || key == u"DurabilityAloneAfterSeconds")
         && !hasDurabilityPolicy(settings))
         return QStringLiteral("Durability is unmanaged");
     if (key == u"ProcessesShellCommand" && !hasHooks(settings))

@@ -269,6 +269,11 @@ const QList<SettingRow> &recoverySettingRows()
          .help =
              u"Only replicas outside the master's data centre acknowledge: true for all clusters, or cluster filters",
          .isByCluster = true},
+        {.key = u"DurabilityFailureDomain",
+         .member = &Settings::durabilityFailureDomain,
+         .help =
+             u"server, host or environment: replicas that share it with the master acknowledge only if no other can",
+         .isByCluster = true},
         {u"DurabilityAloneAfterSeconds", &Settings::durabilityAloneAfterSeconds,
          u"How long commits wait for a replica before another one acknowledges, or the master commits alone",
          SettingUse::Live, 2},

@@ -38,13 +38,14 @@ QString mapText(const QMap<QString, QString> &map)
 }
 
 /// A value that is the same for all clusters is written without a filter.
-QString shortForm(const QString &json)
+QString shortForm(const SettingRow &row, const QString &json)
 {
+    if (json == u"{}")
+        return stringText(row.member == SettingMember(&Settings::durability) ? toString(DurabilityPolicy::Unmanaged)
+                                                                             : toString(FailureDomain::Server));
     static const QRegularExpression forAll(QStringLiteral(R"(^\{"\*":("\w*")\}$)"));
-    static const QHash<QString, QString> forms{
-        {QStringLiteral("{}"), stringText(toString(DurabilityPolicy::Unmanaged))},
-        {QStringLiteral("[]"), QStringLiteral("false")},
-        {arrayText({QStringLiteral("*")}), QStringLiteral("true")}};
+    static const QHash<QString, QString> forms{{QStringLiteral("[]"), QStringLiteral("false")},
+                                               {arrayText({QStringLiteral("*")}), QStringLiteral("true")}};
     return forms.value(json, QString(json).replace(forAll, QStringLiteral("\\1")));
 }
 
@@ -155,7 +156,7 @@ QString valueText(const SettingRow &row, const Settings &settings)
     };
     const QString text = std::visit(Printer{settings}, row.member);
     if (row.isByCluster)
-        return shortForm(text);
+        return shortForm(row, text);
     return row.secret && text != u"\"\"" && text != u"[]" ? QStringLiteral("\"***\"") : text;
 }
 

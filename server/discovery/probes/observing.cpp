@@ -197,6 +197,9 @@ void noteAnswer(const Server &before, const ProbeResult &result, const AttemptTi
     // Time limits grow with it, so a server that is only slow must not raise it for ever.
     constexpr Duration kLongest = 1s;
     seen.roundTrip = std::min({seen.latency, kLongest, usual == Duration::zero() ? kLongest : usual + usual / 4 + 1us});
+    const Duration shortest = before.observation.shortestRoundTrip;
+    const bool mayHaveMoved = shortest == Duration::zero() || before.observation.contact == Contact::Unreachable;
+    seen.shortestRoundTrip = mayHaveMoved ? seen.roundTrip : std::min(shortest, seen.roundTrip);
     seen.errorNumber = result.error ? result.error->native : 0;
     seen.errorText = result.error ? result.error->message : QString();
     if (!result.complete)

@@ -30,7 +30,7 @@ public:
     bool isWanted(Mono now) const;
     /// Whether the server answers the cheapest statement over it within half a second. It is closed if not.
     bool answers();
-    Session &session() { return *m_session; }
+    ProbeSession &session() { return *m_session; }
 
 private:
     const std::unique_ptr<ProbeSession> m_session;

@@ -100,6 +100,9 @@ ProbeDone askOne(ProbeOrder order, const Clock &clock, const DiagnosisTold &told
     ProbeChannel &channel = *order.channel;
     const bool isAsked = order.asked != kNever;
     if (!isAsked) {
+        if (const QString statement = std::exchange(order.statement, {}); !statement.isEmpty())
+            (void)(channel.spare.session().opened() ? channel.spare.session() : *channel.session)
+                .answersWithin(statement, 500ms);
         leaseLink(channel);
         takeLagAlong(order);
     }

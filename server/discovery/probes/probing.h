@@ -44,6 +44,7 @@ struct ProbeOrder {
     bool readsFilters = false; ///< see Instance::configuredFilters
     /// Written by the worker: since when the server's deadline runs; 0 while it is the worker that causes the delay.
     std::shared_ptr<std::atomic<Duration::rep>> begun;
+    QString statement;      ///< see FleetWatch::sendWithProbe()
     QString lag;            ///< the lag query that goes along; empty: none
     Mono asked = kNever;    ///< when the question was sent whose answer is still to be read
     bool lagFailed = false; ///< the former probe's lag query failed, or is not answered yet

@@ -21,7 +21,7 @@ QString checkedVariables()
         "slave_net_timeout slave_parallel_workers slave_parallel_type slave_preserve_commit_order binlog_expire_logs_seconds "
         "binlog_expire_logs_auto_purge expire_logs_days sql_mode time_zone system_time_zone character_set_server collation_server "
         "max_connections max_allowed_packet innodb_buffer_pool_size persisted_globals_load event_scheduler relay_log_info_repository "
-        "enforce_gtid_consistency gtid_mode skip_slave_start"_s;
+        "enforce_gtid_consistency gtid_mode skip_slave_start thread_handling thread_pool_stall_limit"_s;
     const QString newer = QString(older).replace(u"master"_s, u"source"_s).replace(u"slave"_s, u"replica"_s);
     QStringList names = older.split(u' ') + newer.split(u' ');
     names.removeDuplicates();

@@ -95,10 +95,11 @@ void readStatus(const ResultSet &set, qint64 unixNow, Instance &to)
         to.replication.receivedHeartbeats = std::max(to.replication.receivedHeartbeats, beats->toLongLong());
 }
 
-bool isAtConnectionLimit(const ResultSet &status, const ResultSet &variables)
+void readConnections(const ResultSet &status, const ResultSet &variables, Instance &to)
 {
-    const int limit = variables.named("max_connections").value_or("").toInt();
-    return limit > 0 && status.named("Threads_connected").value_or("").toInt() >= limit;
+    to.maxConnections = variables.named("max_connections").value_or("").toInt();
+    to.isAtConnectionLimit =
+        to.maxConnections > 0 && status.named("Threads_connected").value_or("").toInt() >= to.maxConnections;
 }
 
 void readSemiSync(const ResultSet &set, Instance &to)
@@ -199,8 +200,7 @@ Instance readAnswers(const ProbeScript &script, const QList<ResultSet> &sets, co
         }
     }
     if (variables)
-        read.isAtConnectionLimit =
-            isAtConnectionLimit(sets.value(script.sections.indexOf(Section::GlobalStatus)), *variables);
+        readConnections(sets.value(script.sections.indexOf(Section::GlobalStatus)), *variables, read);
     if (variables && !asked(Section::GroupMembers))
         readGroupWithoutMembers(*variables, read);
     // gtid_current_pos leaves out what a former master wrote under an earlier server_id.

@@ -181,7 +181,7 @@ Status attachNow(ServerJob &job, Entrance to)
     to.heartbeat = fittingHeartbeat(job, to.heartbeat);
     const Status done = whileStanding(job, [&]() -> Status {
         BATON_TRY(statements, attachmentOf(job.instance, to));
-        if (job.instance.readOnly && to.acknowledges && !job.instance.semiSync.replicaEnabled)
+        if (job.instance.readOnly && to.acknowledges && !job.instance.semiSync.replicaEnabled && !job.isUnderPolicy)
             BATON_CHECK(takePartInSemiSync(job));
         beginLog(job, to.state);
         const QString change = statements.takeLast();

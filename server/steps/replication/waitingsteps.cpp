@@ -122,10 +122,14 @@ namespace {
 Result<bool> awaitConnected(ServerJob &job, const Clock &clock, Deadline deadline, bool endsAtLogin = false)
 {
     const Duration answer = 500ms + job.roundTrips(kHandshakeRoundTrips - kLoginRoundTrips);
-    Mono runsSince = kNever;
+    // If the source has died, its failover waits for this plan.
+    constexpr Duration kTimeToRetry = 3s;
+    Mono runsSince = kNever, mayRetryUntil = kNever;
     while (true) {
         BATON_CHECK(job.look());
         const Replication &link = job.instance.replication;
+        if (mayRetryUntil == kNever || !foundNobody(link))
+            mayRetryUntil = clock.now() + kTimeToRetry;
         if (link.ioThread == ThreadState::Running) {
             runsSince = runsSince == kNever ? clock.now() : runsSince;
             if (!link.read.file.isEmpty() || clock.now() - runsSince >= answer)
@@ -141,7 +145,7 @@ Result<bool> awaitConnected(ServerJob &job, const Clock &clock, Deadline deadlin
                              .arg(link.lastIoErrno),
                          link.lastIoErrno}
                 .because(u"io-thread-error");
-        if (deadline.passed(clock.now()))
+        if (deadline.passed(clock.now()) || clock.now() > mayRetryUntil)
             return Error{ErrorCode::Timeout,
                          QStringLiteral("%1 has not connected to %2 yet: %3")
                              .arg(job.instance.key.toString(), link.master.toString(),

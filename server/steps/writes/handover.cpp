@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/writes/handover.h"
 
+#include "model/gtid/divergence.h"
 #include "model/planning/plan/plan.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/replication/waitingsteps.h"
@@ -153,6 +154,26 @@ Status freeWriters(ServerJob &job)
     return std::exchange(job.holdsWriters, false)
         ? job.link.execute(QStringLiteral("UNLOCK TABLES; SET SESSION wait_timeout = DEFAULT"))
         : Status(Done{});
+}
+
+StepOutcome withoutHold(ServerJob &job, const std::function<StepOutcome()> &work)
+{
+    if (!job.holdsWriters)
+        return work();
+    const QString before = job.instance.gtidExecuted;
+    if (const Status freed = freeWriters(job); !freed.ok())
+        return failed(freed.error());
+    StepOutcome outcome = work();
+    if (!outcome.status.ok())
+        return outcome;
+    Status held = holdWriters(job);
+    if (held.ok())
+        held = job.look();
+    if (held.ok() && hasCommittedSince(job.instance, before))
+        held = Error{
+            ErrorCode::Conflict,
+            QStringLiteral("an account that ignores read_only has written on %1").arg(job.instance.key.toString())};
+    return held.ok() ? outcome : failed(held.error());
 }
 
 Result<bool> endForeignHold(ServerJob &job, bool turnsAway)

@@ -25,6 +25,8 @@ StepOutcome closeForHandover(ServerJob &job, const Policy &policy);
 Status holdWriters(ServerJob &job);
 /// Releases that lock, so that those accounts can write again.
 Status freeWriters(ServerJob &job);
+/// Releases that lock for `work`, if this job has it. Fails if somebody has written on the server meanwhile.
+StepOutcome withoutHold(ServerJob &job, const std::function<StepOutcome()> &work);
 /// Ends the session in which another process holds that lock: one that hangs or is cut off would keep it for half a minute.
 /// `turnsAway`: the sessions that could write then are ended first, since another server takes the writes. Returns whether there was one.
 Result<bool> endForeignHold(ServerJob &job, bool turnsAway);

@@ -18,7 +18,7 @@ from .untidy import restart_with
 
 FOREVER = "4294967295"
 LOCK_HOLDER = "SELECT IS_USED_LOCK('baton-change')"
-# As the manual recommends. Each server ignores the other flavour's names.
+# As the manual recommends, except that a replica starts with semi-sync. Each server ignores the other flavour's names.
 RECOMMENDED = ("--read-only=1", "--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1", "--relay-log-recovery=1",
                "--loose-rpl-semi-sync-master-enabled=0", "--loose-rpl-semi-sync-source-enabled=0",
                "--loose-rpl-semi-sync-slave-enabled=1", "--loose-rpl-semi-sync-replica-enabled=1")
@@ -38,12 +38,17 @@ class Managed(Scenario):
     flavors = ("mariadb", "mariadb105", "mariadb118", "mysql97", "mysql84", "mysql80")
     settings = {"Durability": "lossless", "RejoinOldMaster": True, "ReplicationCredentialsQuery": servers.CREDENTIALS_QUERY}
     first_set: tuple[str, ...] = ()  # empty: all replicas
+    starts_with_replica_side = True  # False: as the manual recommends
 
     def prepare(self) -> None:
         """Changes the servers before Baton starts."""
 
     def begin(self, **overrides) -> None:
         self.sb.master.sql("SET GLOBAL read_only = 0")
+        if not self.starts_with_replica_side:
+            for node in self.sb.nodes:
+                node.argv += ["--loose-rpl-semi-sync-slave-enabled=0", "--loose-rpl-semi-sync-replica-enabled=0"]
+            self.sb.master.sql(f"SET GLOBAL rpl_semi_sync_{self.kind.replica_word.lower()}_enabled = 0")
         self.prepare()
         super().begin(**overrides)
         self.await_set("n1", *(self.first_set or [node.name for node in self.sb.nodes[1:]]))

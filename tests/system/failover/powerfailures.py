@@ -136,6 +136,45 @@ class ReplicaLosesPower(OnDisks):
         self.assert_has_all(writer, self.replica)
 
 
+class SharedHost(OnDisks):
+    """n1 and n2 have one address, and n3 has another. BATON_POWER_ROUNDS repeats the test."""
+
+    settings = OnDisks.settings | {"DurabilityFailureDomain": "host"}
+    starts_with_replica_side, first_set = False, ("n3",)
+
+    def prepare(self) -> None:
+        far = self.sb.node("n3")
+        far.fault("stop")
+        far.host = "127.0.0.3"
+        far.argv += [f"--bind-address={far.host}", f"--report-host={far.host}"]
+        far.fault("start")
+        self.disks = {node.name: self.put_on_disk(node) for node in self.sb.nodes[:2]}
+        self.sb.master.sql("SET GLOBAL read_only = 0")
+        self.wait(lambda: all(servers.follows(node, self.sb.master) for node in self.sb.nodes[1:]), 30, "the replicas are back")
+
+    def lose_the_host(self) -> None:
+        self.ends_otherwise = "the host stays off"
+        with self.sb.writer(rate=200) as writer:
+            self.wait(lambda: len(writer.acks()) > 100, 30, "rows are written")
+            for name in self.disks:
+                self.sb.fault(name, "hang")
+            for name, disk in self.disks.items():
+                self.cut_power(self.sb.node(name), disk)
+            writer.await_ack(now(), 40, node="n3")
+        self.assert_has_all(writer, self.sb.node("n3"))
+
+    def test_the_replica_beside_the_master_acknowledges_while_no_other_can(self):
+        self.sb.fault("n3", "kill9")
+        self.await_set("n1", "n2")
+        self.wait(lambda: "shares-host" in str(self.baton.explain("n1")), 30, "a warning")
+        self.sb.fault("n3", "start")
+        self.await_set("n1", "n3")
+
+
+for _round in range(int(os.environ.get("BATON_POWER_ROUNDS", "1"))):
+    setattr(SharedHost, f"test_the_master_is_replaced_when_its_host_loses_power_{_round}", lambda self: self.lose_the_host())
+
+
 class UnreadablePosition(policies.Managed):
     """A MariaDB has lost power soon after it was repointed: relay-log.info is empty, and master.info names no binary log."""
 

@@ -35,6 +35,10 @@ private Q_SLOTS:
         QCOMPARE(printed(byFilter), u"{\"alias=a\":\"lossless\"} [\"b\"]"_s);
         QVERIFY(byFilter.policy.durability.byFilter.value(u"alias=a"_s) == DurabilityPolicy::Lossless);
         QCOMPARE(byFilter.policy.durability.acrossDataCenters, QStringList{u"b"_s});
+        const Settings apart = files.good("{\"Durability\": \"strict\", \"DurabilityFailureDomain\": \"host\"}");
+        QCOMPARE(valueText(*findSetting(u"DurabilityFailureDomain"_s), apart), u"\"host\""_s);
+        QVERIFY(apart.policy.durability.failureDomains.value(u"*"_s) == FailureDomain::Host);
+        QCOMPARE(valueText(*findSetting(u"DurabilityFailureDomain"_s), files.good("{}")), u"\"server\""_s);
     }
 
     void thePolicyKnowsOfPrioritiesAndOfTheBackendsServer()

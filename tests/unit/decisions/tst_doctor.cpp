@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/doctor/doctor.h"
+#include "model/durability/serverrecord.h"
 #include "model/json/jsonwriter.h"
 #include "model/readiness/readiness.h"
 #include "tests/support/fleetbuilder.h"
@@ -88,6 +89,16 @@ struct Patient {
         is('m').dataCenter = places.mid(0, 1);
         is('a').dataCenter = places.mid(1, 1);
         is('b').dataCenter = places.mid(2, 1);
+    }
+    /// The recorded replica `a` runs on the master's host.
+    void shareHost(FailureDomain domain)
+    {
+        DurabilityRecord record{.phase = DurabilityPhase::Protected, .failureDomain = domain};
+        is('a').startedAt = 5000;
+        record.replicas.insert(is('a').key, {is('a').serverId, is('a').startedAt});
+        Server &master = fleet.find(u"m"_s).server();
+        master.marks.record = SharedRecord(ServerRecord{record});
+        master.observation.address = fleet.find(u"a"_s).server().observation.address = u"10.0.0.1"_s;
     }
     /// A replica like `b` that is known by its IP address.
     void addByAddress(const QString &reportHost)
@@ -246,7 +257,12 @@ const QList<Defect> kDefects{
     {"durability critical m", [](Patient &p) { p.protect(); p.protection->state = ProtectionState::Alone; p.protection->blocksFailover = true; }},
     {"", [](Patient &p) { p.protect(); p.is('m').semiSync.clients = 1; p.is('b').semiSync.replicaEnabled = p.is('a').semiSync.waitsAfterSync = false; p.is('a').semiSync.masterTimeoutMs = 1; }},
     {"", [](Patient &p) { p.protect(); p.policy.recoverNonWriteableMaster = false; p.startsWith('m', u"read_only"_s, u"ON"_s); }},
-    {"semi-sync-restart info a", [](Patient &p) { p.protect(); p.startsWith('a', u"rpl_semi_sync_slave_enabled"_s, u"OFF"_s); }},
+    {"semi-sync-restart info a", [](Patient &p) { p.protect(); p.startsWith('a', u"rpl_semi_sync_slave_enabled"_s, u"ON"_s); }},
+    {"single-acknowledger info m", [](Patient &p) { p.protect(); p.protection->acknowledgers = {p.is('a').key}; }},
+    {"wait-count info m", [](Patient &p) { p.protect(); p.is('m').semiSync.waitForReplicaCount = 2; }},
+    {"failure-domain info m", [](Patient &p) { p.protect(); p.shareHost(FailureDomain::Server); }},
+    {"failure-domain warning m", [](Patient &p) { p.protect(); p.shareHost(FailureDomain::Host); }},
+    {"thread-pool warning a", [](Patient &p) { p.config('a').variables[u"thread_handling"_s].value = u"pool-of-threads"_s; p.config('a').variables[u"thread_pool_stall_limit"_s].value = u"500"_s; }},
     {"semi-sync-restart warning a", [](Patient &p) { p.protect(u"eww"_s, true); p.startsWith('a', u"rpl_semi_sync_slave_enabled"_s, u"ON"_s); p.startsWith('b', u"rpl_semi_sync_slave_enabled"_s, u"OFF"_s); }},
     {"data-centers info m", [](Patient &p) { p.protect(u"eew"_s); }},
     {"", [](Patient &p) { p.protect(u"eww"_s); }},
@@ -406,7 +422,7 @@ private Q_SLOTS:
         p.is('m').semiSync = {};
         p.config('m').variables.remove(u"rpl_semi_sync_master_enabled"_s);
         const QString cure = cureLines(p.cure()).join(u'\n');
-        QVERIFY2(cure.contains(u"INSTALL PLUGIN") && cure.contains(u"rpl_semi_sync_slave_enabled=ON"),
+        QVERIFY2(cure.contains(u"INSTALL PLUGIN") && cure.contains(u"rpl_semi_sync_slave_enabled=OFF"),
                  qPrintable(cure));
         QVERIFY2(!cure.contains(QRegularExpression(u"timeout|SET GLOBAL rpl|RecoverNonWriteable"_s)), qPrintable(cure));
     }

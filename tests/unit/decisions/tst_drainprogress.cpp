@@ -241,7 +241,8 @@ constexpr auto kUndrainWaits = std::to_array<DrainCase>({
 constexpr auto kDrainTagCases = std::to_array<DrainCase>({
     {"it is not ready", "a drain=draining", misroute},
     {"it is ready", "a drain=safe", drainReplica},
-    {"it stays safe", "", [](DrainedShop &s) { s.tag(a, DrainPhase::Safe); s.fleet.find(m).fails(); }},
+    {"it stays safe", "", [](DrainedShop &s) { s.tag(a, DrainPhase::Safe); s.drain.wasSafe = true; s.fleet.find(m).fails(); }},
+    {"unless nobody was told", "a drain=draining", [](DrainedShop &s) { s.tag(a, DrainPhase::Safe); s.fleet.find(m).fails(); }},
     {"unless it is the master", "m drain=draining", [](DrainedShop &s) { drainMaster(s); s.tag(m, DrainPhase::Safe); }},
     {"a job needs it", "", [](DrainedShop &s) { s.view.jobs[keyOf(b)] = 7; }},
     {"it returns", "a drain=returning", [](DrainedShop &s) { undrainSafeReplica(s); s.tag(a, DrainPhase::Safe); }},

@@ -220,7 +220,11 @@ private:
                 continue;
             State next = faulty;
             next.world.crash(server);
-            next.dropped |= isRecorded(state, server) ? Mask(0) : bit(server); // its my.cnf lets it acknowledge
+            next.world.servers[server].replicaSide = !m_bounds.startsWithoutReplicaSide;
+            if (m_bounds.startsWithoutReplicaSide)
+                next.dropped &= (state.unrecorded & bit(server)) != 0 ? next.dropped : Mask(~bit(server));
+            else if (!isRecorded(state, server)) // its my.cnf lets it acknowledge
+                next.dropped |= bit(server);
             Leader::endSessions(next, server);
             if (next.keeper.phase == KeeperRound::SeenMaster)
                 next.keeper.restarted |= bit(server);
@@ -253,19 +257,21 @@ private:
             return true;
         const DurabilityRecord &record = m_leader.decisions().record(state.records[state.master]);
         Mask present = 0;
+        bool hasReplica = false;
         for (const auto &[key, entry] : record.replicas.asKeyValueRange()) {
             const Index index = Decisions::indexOf(key);
             if (index == kNobody)
                 return false;
             const ModelServer &replica = world.servers[index];
-            if (!world.reaches(index) || replica.source == kNobody || entry.startedAt == 0
-                || (entry.startedAt != Decisions::startedAt(replica) && !world.keepsRelayLogs))
+            if (!world.reaches(index) || entry.startedAt == 0
+                || !(m_leader.decisions().isOfPresentRun(world, index, entry) || world.keepsRelayLogs))
                 return false;
-            present |= replica.has();
+            present |= replica.source == kNobody ? Mask(0) : replica.has();
+            hasReplica = hasReplica || replica.source != kNobody;
         }
         // The replicas must also reach each other.
         const bool isSplit = world.side != 0 && world.cutOff == 0;
-        return record.phase == DurabilityPhase::Protected && !record.replicas.isEmpty() && !isSplit
+        return record.phase == DurabilityPhase::Protected && hasReplica && !isSplit
             && (Decisions::writesIn(world, record.required) & ~present) == 0;
     }
 

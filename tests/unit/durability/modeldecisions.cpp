@@ -131,6 +131,11 @@ qint64 Decisions::startedAt(const ModelServer &server)
     return 1000 + 10 * server.run;
 }
 
+bool Decisions::isOfPresentRun(const World &world, int server, const AckReplica &entry) const
+{
+    return isSameRun(entry, serverOf(world, server, 0).instance);
+}
+
 Mask Decisions::writesIn(const World &world, const QString &gtids)
 {
     Mask writes = 0;
@@ -168,6 +173,12 @@ Server Decisions::serverOf(const World &world, int index, Id record) const
     instance.commits.waiting = std::popcount(model.waiting);
     if (model.source != kNobody)
         instance.replication = linkOf(world, model);
+    if (m_bounds.hasShortRuns && model.isUp && model.source != kNobody && !model.isDetached) {
+        instance.uptimeSeconds = 0;
+        instance.startedAt = startedAt({});
+        if (m_bounds.without != Safeguard::BinlogOfShortRun)
+            instance.binlog.file = u"bin.00000%1"_s.arg(model.run + 1);
+    }
     if (record != 0) {
         ServerRecord stored;
         stored.durability = m_records.at(record);
@@ -181,8 +192,10 @@ Cluster Decisions::clusterOf(const World &world, int root, Id record) const
     Cluster cluster;
     cluster.name = cluster.alias = keyOf(root).toString();
     for (int index = 0; index < world.count; ++index) {
-        if (rootOf(world, index) != root)
+        if (rootOf(world, index) != root) {
+            cluster.relatives << std::make_shared<const Server>(serverOf(world, index, 0));
             continue;
+        }
         Server server = serverOf(world, index, index == root ? record : Id(0));
         server.clusterName = cluster.name;
         server.depth = index == root ? 0 : world.servers[index].source == root ? 1 : 2;
@@ -279,6 +292,8 @@ Decisions::KeeperStep Decisions::keep(const State &state, const KeeperRound &rou
             view.connected->insert(quint32(index + 1));
         if ((seen.busy & bit(index)) != 0)
             view.busy << keyOf(index);
+        if (const ServerPtr server = cluster.find(keyOf(index)); server && (seen.restarted & bit(index)) == 0)
+            view.earlierRuns.insert(server->key(), confirmedEntry(server->instance));
     }
     view.isBeforePromotion = seen.isBeforePromotion;
     const DurabilityStep step = nextDurabilityStep(view);
@@ -311,6 +326,8 @@ Id Decisions::idOf(const Result<Plan> &plan)
     for (const Stage &stage : plan->stages)
         std::ranges::copy_if(stage.steps, std::back_inserter(model.steps),
                              [&](const Step &step) { return mattersToModel(step, *plan); });
+    if (m_bounds.without == Safeguard::DepartureCheck)
+        model.steps.removeIf([](const Step &step) { return step.why.startsWith(u"No earlier request"); });
     if (m_bounds.without == Safeguard::LastingFence) // as a failover without a policy does it
         std::stable_partition(model.steps.begin(), model.steps.end(), [](const Step &step) {
             return step.kind != StepKind::PointTo && step.kind != StepKind::DetachMasterHost;

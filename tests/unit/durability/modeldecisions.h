@@ -51,6 +51,7 @@ public:
     /// The record as a failover would read it if it lacked the safeguard.
     Id withoutSafeguard(const World &world, Id record);
     /// What GTIDs the text names.
+    bool isOfPresentRun(const World &world, int server, const AckReplica &entry) const;
     static Mask writesIn(const World &world, const QString &gtids);
 
     static InstanceKey keyOf(int server);

@@ -336,6 +336,25 @@ bool Leader::await(State &state, const Step &step)
     }
 }
 
+/// As PlanRunner::settleEarlyAttach().
+void Leader::settleEarlyAttach(State &state) const
+{
+    PlanRun &run = state.run;
+    if (!run.rollsBack || run.isAttached == 0)
+        return;
+    if (state.world.reaches(state.master)) {
+        takeLock(state, state.master);
+        state.world.execute({Statement::Reset, state.master});
+        run.isAttached = 0;
+        return;
+    }
+    const bool isPromotion = m_decisions.plan(run.plan).steps.at(run.next).kind == StepKind::SetWriteable;
+    run.rollsBack = false;
+    ++run.next;
+    if (isPromotion)
+        run = {.plan = run.plan, .next = run.next, .isPromoted = true};
+}
+
 void Leader::runStep(const State &state, const Successors &add)
 {
     const Step &step = m_decisions.plan(state.run.plan).steps.at(state.run.next);
@@ -356,6 +375,7 @@ void Leader::runStep(const State &state, const Successors &add)
     const bool commitsWait = step.kind == StepKind::SetReadOnly && state.world.servers[target].waiting != 0;
     if (!state.world.reaches(target) || commitsWait || !prepare(next, step, needs)) {
         endStep(next, step, false);
+        settleEarlyAttach(next);
         return add({"a step on %1 fails", target}, next);
     }
     if (statement.kind == Statement::None) {
@@ -371,7 +391,9 @@ void Leader::runStep(const State &state, const Successors &add)
         if (step.kind == StepKind::SetWriteable
             && (hasArrived || m_bounds.without != Safeguard::NoRollbackAfterPromotion))
             after.run = {.plan = after.run.plan, .next = after.run.next, .isPromoted = true};
+        after.run.isAttached = after.run.isAttached != 0 || attachesBeforePromotion(step) ? 1 : 0;
         endStep(after, step, hasArrived && await(after, step));
+        settleEarlyAttach(after);
         if (after.run.isPromoted)
             after.run.touched = 0;
     });
@@ -424,7 +446,7 @@ void Leader::replace(State &state)
     if (state.keeper.phase == KeeperRound::Decided)
         state.formerKeeper = state.keeper;
     state.keeper = {};
-    state.run.rollsBack = state.run.plan != 0 && !state.run.isPromoted;
+    state.run.rollsBack = state.run.plan != 0 && !state.run.isPromoted && state.run.isAttached == 0;
 }
 
 void Leader::addEvents(const State &state, const Successors &add)

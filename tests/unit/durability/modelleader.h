@@ -37,6 +37,7 @@ private:
     void finishRound(const State &state, KeeperRound State::*slot, const Successors &add);
 
     void beginPlans(const State &state, const Successors &add);
+    void settleEarlyAttach(State &state) const;
     void runStep(const State &state, const Successors &add);
     bool runRecordStep(State &state, const Step &step);
     bool storeMasterChange(State &state);

@@ -24,6 +24,8 @@ enum class Safeguard {
     DisconnectedBeforeLeaving, ///< a replica stays in the record while the master lists it
     SuccessorInRecord,         ///< a replaced master never goes on alone
     NoRollbackAfterPromotion,  ///< a promotion that may have happened stands
+    BinlogOfShortRun,          ///< the binary log tells a short run from the next one
+    DepartureCheck,            ///< a failover takes the lock of a recorded server that has another source, or none
 };
 
 struct Bounds {
@@ -34,6 +36,8 @@ struct Bounds {
     bool acrossDataCenters = false; ///< servers 0 and 1 are in one data centre, the others in a second
     bool keepsRelayLogs = false;
     bool withSwitchover = false;
+    bool startsWithoutReplicaSide = false; ///< as my.cnf should have it
+    bool hasShortRuns = false;             ///< a replica has the same start time in each of its runs
     Safeguard without = Safeguard::None;
 };
 
@@ -67,6 +71,8 @@ struct PlanRun {
     bool isRecorded = false;
     bool isPromoted = false;
     bool rollsBack = false;
+    std::uint16_t isAttached =
+        0; ///< the attach of the old master was sent before the promotion. Two bytes avoid padding
 };
 
 /// Compared and hashed byte by byte.

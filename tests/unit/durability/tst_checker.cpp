@@ -14,7 +14,7 @@ class TstChecker : public QObject
 {
     Q_OBJECT
 
-    /// `SERVERS FAULTS WRITES [strict] [across] [keeps-relay-logs] [switchover]`
+    /// `SERVERS FAULTS WRITES [strict] [across] [keeps-relay-logs] [switchover] [starts-off] [short-runs]`
     static Bounds boundsFrom(const QString &text, Safeguard without = Safeguard::None)
     {
         const QStringList words = text.split(u' ', Qt::SkipEmptyParts);
@@ -25,6 +25,8 @@ class TstChecker : public QObject
                 words.contains(u"across"),
                 words.contains(u"keeps-relay-logs"),
                 words.contains(u"switchover"),
+                words.contains(u"starts-off"),
+                words.contains(u"short-runs"),
                 without};
     }
 
@@ -43,7 +45,7 @@ private Q_SLOTS:
         // Under a sanitizer, the usual bounds take more than half an hour.
         const QString small = test::kIsSanitized
             ? u"2 1 1 switchover,3 1 2 strict across"_s
-            : u"2 2 1,3 1 1 switchover,3 1 2 strict across,3 1 2 keeps-relay-logs,4 1 1 across"_s;
+            : u"2 2 1,2 1 1 switchover,3 1 1 starts-off short-runs,3 1 1 switchover,3 1 2 strict across,3 1 2 keeps-relay-logs,4 1 1 across"_s;
         for (const QString &text : qEnvironmentVariable("BATON_CHECKER_BOUNDS", small).split(u','))
             QTest::newRow(qPrintable(text)) << boundsFrom(text);
     }
@@ -76,6 +78,8 @@ private Q_SLOTS:
         QTest::newRow("caught-up replica") << boundsFrom(u"2 2 1"_s, CaughtUpReplica);
         QTest::newRow("disconnected before leaving") << boundsFrom(u"3 2 1"_s, DisconnectedBeforeLeaving);
         QTest::newRow("no rollback after promotion") << boundsFrom(u"3 2 1"_s, NoRollbackAfterPromotion);
+        QTest::newRow("binary log of a short run") << boundsFrom(u"2 2 1 short-runs"_s, BinlogOfShortRun);
+        QTest::newRow("departure check") << boundsFrom(u"3 2 1"_s, DepartureCheck);
     }
     void eachSafeguardIsNeeded()
     {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/durability/eligibility.h"
 #include "model/planning/acknowledgersteps.h"
+#include "model/topology/drainedservers.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/durability/protectedcluster.h"
 
@@ -108,6 +109,48 @@ private Q_SLOTS:
             c.instance("m").dataCenter = QString::fromLatin1(masters);
             QCOMPARE(isRemote(c.server("b"), c.server("m")), isSo);
         }
+    }
+
+    void replicasAreRankedByLeavingPlaceAndHealth()
+    {
+        // From the least important to the most important.
+        const QList<std::function<void(Server &, const Server &)>> drawbacks{
+            [](Server &one, const Server &) { one.instance.lagSeconds = 1000; },
+            [](Server &one, const Server &master) { one.observation.address = master.observation.address; },
+            [](Server &one, const Server &master) {
+                one.instance.physicalEnvironment = master.instance.physicalEnvironment;
+            },
+            [](Server &one, const Server &) { one.marks.tags.insert(kDrainTag.toString(), u"draining"_s); }};
+        const auto rankWith = [&drawbacks](int which, FailureDomain domain) {
+            C c;
+            c.record.failureDomain = domain;
+            c.server("m").observation.address = u"10.0.0.1"_s;
+            c.instance("m").physicalEnvironment = u"rack1"_s;
+            c.instance("a").physicalEnvironment = u"rack2"_s;
+            for (int bit = 0; bit < drawbacks.size(); ++bit) {
+                if ((which >> bit & 1) != 0)
+                    drawbacks.at(bit)(c.server("a"), c.server("m"));
+            }
+            return acknowledgerRank(c.server("a"), c.server("m"), c.record, c.policy);
+        };
+        for (int which = 1; which < 1 << drawbacks.size(); ++which)
+            QVERIFY(rankWith(which - 1, FailureDomain::Environment) < rankWith(which, FailureDomain::Environment));
+        QVERIFY(rankWith(0b0110, FailureDomain::Server) == rankWith(0, FailureDomain::Server));
+        QVERIFY(rankWith(0b0100, FailureDomain::Host) == rankWith(0, FailureDomain::Host)
+                && rankWith(0b0010, FailureDomain::Host) > rankWith(0b0001, FailureDomain::Host));
+        const AcknowledgerRank local{.sharesDataCenter = true};
+        QVERIFY(rankWith(0b0111, FailureDomain::Environment) < local
+                && local < rankWith(0b1000, FailureDomain::Environment));
+    }
+
+    void aFilterThatNamesTheClusterGivesItsFailureDomain()
+    {
+        C c;
+        QVERIFY(!configuredDurability(c.cluster(), c.policy).failureDomain);
+        c.policy.durability.failureDomains = {{u"*"_s, FailureDomain::Environment}};
+        QVERIFY(configuredDurability(c.cluster(), c.policy).failureDomain == FailureDomain::Environment);
+        c.policy.durability.failureDomains.insert(u"m:3306"_s, FailureDomain::Host);
+        QVERIFY(configuredDurability(c.cluster(), c.policy).failureDomain == FailureDomain::Host);
     }
 
     void everyReplicaThatCanAcknowledgeForANewMasterIsRecordedOrDisabled()

@@ -4,6 +4,8 @@
 #include "tests/support/testmain.h"
 #include "tests/unit/durability/protectedcluster.h"
 
+#include <QJsonArray>
+
 using namespace baton;
 using namespace baton::test;
 using namespace Qt::StringLiterals;
@@ -47,6 +49,20 @@ private Q_SLOTS:
         QCOMPARE(after([](C &c) { c.instance("m").semiSync.clients = 3; }), u"unknown-client+");
         QCOMPARE(after([](C &c) { c.instance("m").semiSync.clients = 3, c.record.confirmed = Wall(101s); }), u"");
         QCOMPARE(after([](C &c) { c.instance("m").semiSync = {}, c.instance("m").readOnly = true; }), u"");
+    }
+
+    void theBinaryLogTellsAShortRunFromTheNext()
+    {
+        const auto confirmEarly = [](C &c) {
+            c.instance("b").uptimeSeconds = 1;
+            c.instance("b").binlog = {u"bin.000007"_s, 4};
+            c.entry("b") = confirmedEntry(c.instance("b"));
+            c.record = durabilityRecordFrom(toJson(c.record));
+            QCOMPARE(toJson(c.record)[u"replicas"].toArray().last()[u"startedAt"], 0); // as earlier versions read it
+        };
+        QCOMPARE(after(confirmEarly), u"");
+        QCOMPARE(after([&](C &c) { confirmEarly(c), c.instance("b").binlog.file = u"bin.000008"_s; }),
+                 u"relay-log-lost");
     }
 
     void everyRecordedReplicaMustHaveKeptItsRelayLog()

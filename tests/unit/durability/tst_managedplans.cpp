@@ -140,10 +140,12 @@ private Q_SLOTS:
         const Result<Plan> plan = change(c, u"graceful-master-takeover-auto"_s, "m", "a");
         QCOMPARE(refusalOf(plan), QString());
         QVERIFY2(
-            stepsOf(*plan, kFencing).endsWith(u"record-acknowledgers a!, change-semi-sync b!, detach-master-host a!"),
+            stepsOf(*plan, kFencing)
+                .endsWith(u"record-acknowledgers a!, change-semi-sync b!, detach-master-host a!, change-semi-sync m"),
             qPrintable(stepsOf(*plan, kFencing)));
         const MasterChange records = masterChangeFrom(plan->masterChange);
         QCOMPARE(records.to.replicas.keys(), QList{keyOf(u"m"_s)});
+        QCOMPARE(stepsOf(*plan, {StepKind::Attach}), u"attach m!");
         QCOMPARE(records.from.successor, keyOf(u"a"_s));
     }
 

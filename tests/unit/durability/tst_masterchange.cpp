@@ -64,6 +64,8 @@ private Q_SLOTS:
         Plan plan;
         plan.masterChange = toJson(changeTo(c, u"a"_s));
         c.record.successor = keyOf(u"a"_s);
+        QVERIFY(!before(c, StepKind::ChangeSemiSync, "b", plan).ok()); // it had another source when the plan was made
+        plan.replicas.emplaceBack().key = keyOf(u"b"_s);
         QVERIFY(before(c, StepKind::DetachMasterHost, "b", plan).ok());
         c.instance("b").replication.retrievedGtid = C::upTo(11);
         QVERIFY(!before(c, StepKind::DetachMasterHost, "b", plan).ok());

@@ -114,7 +114,7 @@ private Q_SLOTS:
         C c;
         const auto chosenWhileDraining = [&c](const char *name) {
             c.server(name).marks.tags.insert(kDrainTag.toString(), toString(DrainPhase::Draining));
-            return chooseAcknowledgers(c.cluster().replicasOf(keyOf(u"m"_s)), c.server("m"), c.record, c.policy).size();
+            return bestAcknowledgers(c.cluster().replicasOf(keyOf(u"m"_s)), c.server("m"), c.record, c.policy).size();
         };
         QCOMPARE(chosenWhileDraining("a"), 1);
         QCOMPARE(chosenWhileDraining("b"), 2);

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/connectionlimit.h"
 #include "model/durability/eligibility.h"
 #include "model/durability/upkeep.h"
 #include "model/planning/claims.h"
@@ -78,6 +79,40 @@ class TstUpkeep : public QObject
     }
 
 private Q_SLOTS:
+    void onlyDistanceLengthensTheWaitForReplicas()
+    {
+        C c;
+        const auto patience = [&c] {
+            return patienceForReplicas(c.server("m"), c.cluster().replicasOf(keyOf(u"m"_s)), c.policy);
+        };
+        c.server("a").observation.roundTrip = 400ms;
+        QCOMPARE(patience(), 3s);
+        c.server("a").observation.shortestRoundTrip = 80ms;
+        QCOMPARE(patience(), 5s);
+    }
+
+    void theConnectionLimitRisesInStepsAndIsRestoredUnlessSomebodyHasChangedIt()
+    {
+        const auto next = [](int present, std::optional<RaisedLimit> recorded, bool isNeeded) {
+            C c;
+            c.stall(2s);
+            Server &master = c.server("m");
+            master.instance.maxConnections = present;
+            master.instance.isAtConnectionLimit = true;
+            master.marks.record = SharedRecord(ServerRecord{.connectionLimit = recorded});
+            const std::optional<LimitChange> change = nextLimitChange(master, isNeeded);
+            return change ? u"%1 %2"_s.arg(change->maxConnections).arg(change->record.value_or(RaisedLimit()).former)
+                          : QString();
+        };
+        QCOMPARE(next(151, {}, false), u"");
+        QCOMPARE(next(151, {}, true), u"651 151");
+        QCOMPARE(next(651, RaisedLimit{151, 651}, true), u"1151 151");
+        QCOMPARE(next(2151, RaisedLimit{151, 2151}, true), u"");
+        QCOMPARE(next(651, RaisedLimit{151, 1151}, false), u"151 151");
+        QCOMPARE(next(151, RaisedLimit{151, 651}, false), u"0 0");
+        QCOMPARE(next(900, RaisedLimit{151, 651}, false), u"0 0");
+    }
+
     void aReplicaLeavesWhenTheMasterNoLongerListsItAndAnotherHasEverything()
     {
         QCOMPARE(after([](C &) {}), u"none");
@@ -118,7 +153,8 @@ private Q_SLOTS:
     {
         QCOMPARE(after([](C &c) { c.server("b").observation.discardedGtids = C::upTo(11); }), u"store: protected a b?");
         QCOMPARE(after([](C &c) { c.entry("b").startedAt = 0; }), u"store: protected a b");
-        QCOMPARE(after([](C &c) { c.entry("b").startedAt = 0, c.instance("b").uptimeSeconds = 2; }), u"look");
+        QCOMPARE(after([](C &c) { c.entry("b").startedAt = 0, c.instance("b").uptimeSeconds = 2; }),
+                 u"store: protected a b");
     }
 
     void anUnfitReplicaStopsAcknowledging()
@@ -161,14 +197,17 @@ private Q_SLOTS:
     void aDistantReplicaGetsTimeForItsHandshake()
     {
         QCOMPARE(after([](C &c) {
-                     c.stall(7s), c.server("a").observation.roundTrip = 200ms, c.instance("m").commits.waiting = 0;
+                     c.stall(7s), c.server("a").observation.shortestRoundTrip = 200ms,
+                                  c.instance("m").commits.waiting = 0;
                  }),
                  u"look");
         QCOMPARE(after([](C &c) {
-                     c.stall(7s), c.server("m").observation.roundTrip = 200ms, c.instance("m").commits.waiting = 0;
+                     c.stall(7s), c.server("m").observation.shortestRoundTrip = 200ms,
+                                  c.instance("m").commits.waiting = 0;
                  }),
                  u"look");
-        QCOMPARE(after([](C &c) { c.stall(10s), c.server("a").observation.roundTrip = 200ms; }), u"alone: alone a b");
+        QCOMPARE(after([](C &c) { c.stall(10s), c.server("a").observation.shortestRoundTrip = 200ms; }),
+                 u"alone: alone a b");
     }
 
     void aStrictMasterWithoutReplicasTakesNoThread()
@@ -308,7 +347,7 @@ private Q_SLOTS:
                  u"store: unconfirmed a b");
     }
 
-    void aMariaDbThatWouldDiscardItsRelayLogIsRecordedSoBeforeItsRestart()
+    void aMariaDbThatWouldDiscardItsRelayLogStillCountsUntilItsIoThreadHasStopped()
     {
         QCOMPARE(after([](C &c) {
                      c.builder.find(u"b"_s)
@@ -316,7 +355,7 @@ private Q_SLOTS:
                          .threads(ThreadState::Running, ThreadState::Stopped);
                      c.instance("b").replication.sqlDelay = 60, c.busy << keyOf(u"a"_s), c.entry("a").startedAt = 0;
                  }),
-                 u"disable b: protected a? b?");
+                 u"disable b: protected a? b");
     }
 
     void aReplicaThatIsDownIsNotChangedAndWobblingUptimesStoreNothing()

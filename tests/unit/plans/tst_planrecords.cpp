@@ -188,6 +188,8 @@ private Q_SLOTS:
         const auto isRecorded = [&s](StepKind kind, const QString &text, const InstanceKey &other = {}) {
             return s.before(kind, "b", text, other).isEmpty() && s.ofMaster().replicas.contains(key("b"));
         };
+        QVERIFY(isRecorded(PointTo, {}, key("a"))); // it may have acknowledged already
+        s.instance("b").semiSync.replicaStatus = false;
         QVERIFY(isRecorded(PointTo, {}, key("m")));
         QVERIFY(!isRecorded(PointTo, {}, key("a")));
         QVERIFY(!isRecorded(ReattachMasterHost, {}));

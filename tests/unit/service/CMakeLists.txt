@@ -11,7 +11,7 @@ baton_add_library(baton_memoryservice
 baton_add_test(unit/service
   SOURCES
     tst_aftermath.cpp tst_automation.cpp tst_failoversinmemory.cpp tst_jobsandproxies.cpp
-    tst_lostwrites.cpp tst_recoverydispatcher.cpp tst_singlemaster.cpp tst_switchhooks.cpp tst_takeoversinmemory.cpp
+    tst_lostwrites.cpp tst_refusals.cpp tst_recoverydispatcher.cpp tst_singlemaster.cpp tst_switchhooks.cpp tst_takeoversinmemory.cpp
     tst_largefleet.cpp tst_splitbrainalerts.cpp tst_watchinmemory.cpp tst_policiesinmemory.cpp tst_policiesandfaults.cpp
     tst_repairsinmemory.cpp tst_waitingcommits.cpp tst_assessments.cpp
     tst_drains.cpp tst_roundtrips.cpp tst_drainedfleet.cpp tst_rebuildsandfailovers.cpp tst_laterequests.cpp

@@ -81,7 +81,9 @@ private Q_SLOTS:
         }
         VERIFY_OK(shop.marking().endDowntime(u"dba"_s, {u"a"_s, 3306}));
         QCOMPARE(shop.pictureAfter(20s), u"a<b b* c<b"_s);
-        QCOMPARE(shop.service->watch.fleet()->find({u"a"_s, 3306})->marks, Marks());
+        Marks marks = shop.service->watch.fleet()->find({u"a"_s, 3306})->marks;
+        marks.record = {}; // it says how the server has started
+        QCOMPARE(marks, Marks());
     }
 
     void aFormerMasterThatRestartsIsComparedWithThePresentMaster()

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/durability/upkeep.h"
+#include "tests/support/memoryanswers.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/memoryshop.h"
 #include "tests/unit/service/policysite.h"
@@ -165,8 +165,10 @@ private Q_SLOTS:
         site.servers.with(u"c"_s, [](MemoryServer &c) { c.acknowledge(); });
         QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
         site.servers.start(u"c"_s);
-        QCOMPARE(site.becomes(u"a"_s, u"relay-log-lost"_s), u"relay-log-lost"_s);
-        VirtualTime::pass(std::chrono::seconds(kShortestRunSeconds + 1));
+        VirtualTime::pass(2s);
+        const auto record = site.service->plans.recordOf({u"a"_s, 3306}).valueOr({}).record.durability;
+        QVERIFY(isSameRun(record->replicas.value({u"c"_s, 3306}).startedAt,
+                          unixTimeAt(site.servers.state(u"c"_s).started)));
         QCOMPARE(site.state(u"a"_s), kBoth);
     }
 

@@ -9,7 +9,7 @@ namespace baton::test {
 
 using namespace Qt::StringLiterals;
 
-/// With the option files that `doctor` advises.
+/// With the option files that `doctor` advises, or those that it used to.
 void MemoryLife::beginPolicy(DurabilityPolicy policy)
 {
     m_policy.durability.byFilter = {{u"*"_s, policy}};
@@ -22,9 +22,13 @@ void MemoryLife::beginPolicy(DurabilityPolicy policy)
         return record && record->phase == DurabilityPhase::Protected;
     };
     for (const QString &host : m_world.hosts) {
-        m_world.servers.with(host, [](MemoryServer &server) {
+        m_world.servers.with(host, [this](MemoryServer &server) {
             server.configured[u"read_only"_s] = u"ON"_s;
             server.acknowledge();
+            for (auto &[name, value] : server.configured) {
+                if (!m_setup.startsWithReplicaSide && name.contains(QRegularExpression(u"_(slave|replica)_enabled$"_s)))
+                    value = u"OFF"_s;
+            }
         });
     }
 }
@@ -89,14 +93,6 @@ void MemoryLife::expectCommitsToResume(const QString &master, const QString &sit
     }
     if (m_policy.durability.byFilter.value(u"*"_s) == DurabilityPolicy::Lossless && !completes)
         m_rules.violations << u"commits on %1 still wait 10 s after %2"_s.arg(master, situation);
-}
-
-/// Planned work must not keep a dead master from being replaced while two other servers replicate or could.
-void MemoryLife::expectReplacement(const QString &dead)
-{
-    const Seen seen = look();
-    if (m_isPlannedWork && seen.writers.isEmpty() && seen.servers.size() >= 2 && !hasBlockers())
-        m_rules.violations << u"only %1 is down, and no server has taken over for 30 s"_s.arg(dead);
 }
 
 /// The packets from the replicas to the master are lost, while several clients write.

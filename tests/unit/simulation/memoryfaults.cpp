@@ -34,6 +34,8 @@ void MemoryLife::reachMoment(const QString &host, const QString &request, bool i
         m_aboutToPromote = isSent ? QString() : host;
     if (promotes || request.contains(u"'//"))
         m_candidates << host;
+    if (m_atEachChange && m_world.hosts.contains(host))
+        m_atEachChange();
     for (const Moment &kind : m_atMoments.isEmpty() || !m_world.hosts.contains(host) ? QList<Moment>() : moments()) {
         if (!request.contains(kind.statement))
             continue;
@@ -52,9 +54,7 @@ QString MemoryLife::reboot(const QString &server, const QString &seconds)
     if (!look().servers.contains(server))
         return {};
     (void)kill(server, {});
-    after(durationOf(seconds), [this, server, seconds] {
-        if (m_setup.with.contains(u"refusals") && durationOf(seconds) >= 30s)
-            expectReplacement(server);
+    after(durationOf(seconds), [this, server] {
         if (look().away.contains(server))
             (void)boot(server, {});
     });

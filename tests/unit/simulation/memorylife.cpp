@@ -138,9 +138,6 @@ QString MemoryLife::live(const QString &act)
     m_isAlone = parts.size() == 1 && jobsIn(JobState::Scheduled).isEmpty();
     const bool wasQuiet = m_isAlone && problemsOfCluster().isEmpty()
         && m_site.openAlerts().filter(QRegularExpression(u"^(?!alert.recovery)"_s)).isEmpty();
-    static const QRegularExpression kPlannedWork(uR"(^(switch|relocate|drain|restart) [^&]+& [^&]*reboot [^&]+$)"_s);
-    m_isPlannedWork = kPlannedWork.match(act).hasMatch() && !mastersOfWholeCluster(*this, look()).isEmpty()
-        && problemsOfCluster().isEmpty();
     const qsizetype firstEvent = m_site.pager.events().size();
     QStringList said;
     std::vector<std::thread> others;

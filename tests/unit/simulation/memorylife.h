@@ -17,8 +17,9 @@ struct LifeSetup {
     int servers = 3;
     DurabilityPolicy policy = DurabilityPolicy::Unmanaged;
     /// The groups of acts and laws, beside those that every life has.
-    QStringList with{QStringLiteral("restarts"), QStringLiteral("late"), QStringLiteral("power"),
-                     QStringLiteral("dba")};
+    QStringList with{QStringLiteral("restarts"), QStringLiteral("late"), QStringLiteral("power"), QStringLiteral("dba"),
+                     QStringLiteral("refusals")};
+    bool startsWithReplicaSide = true; ///< under a policy: my.cnf enables the replica side of semi-sync
 };
 
 /// A fleet in memory that goes through acts, each of which begins with what the one before has left. Like tests/year, which
@@ -158,8 +159,13 @@ private:
     QString forgetCluster(const QString &master, const QString &other);
     QString killWhileApplying(const QString &master, const QString &other);
     void expectCommitsToResume(const QString &master, const QString &situation);
-    void expectReplacement(const QString &dead);
     QStringList policyComplaints(const Seen &seen) const;
+
+    // The death of the master during planned work (memoryplannedwork.cpp).
+    static QStringList possibleWork(const MemoryLife &life, const Seen &seen);
+    void prepareWork(const QString &kind, const QString &server);
+    void doWork(const QString &kind, const QString &server);
+    QString dieDuringWork(const QString &work, const QString &moment);
 
     // Partitions (memorypartitions.cpp).
     static QStringList possiblePartitions(const MemoryLife &life, const Seen &seen);
@@ -250,8 +256,8 @@ private:
     int m_lastingFaults = 0;
     bool m_hasLastingFault = false; ///< the present step has had one
     std::list<std::thread> m_faultThreads;
-    SteadyTime m_batonReturns;    ///< if it is dead
-    bool m_isPlannedWork = false; ///< the step is planned work in a whole cluster, and the death of one server
+    SteadyTime m_batonReturns;            ///< if it is dead
+    std::function<void()> m_atEachChange; ///< see reachMoment()
     bool m_isBackendHanging = false;
     int m_installations = 0;
     Mailbox<Done> m_end;

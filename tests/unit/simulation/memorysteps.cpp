@@ -168,6 +168,7 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"power", 2, &Life::cutPower, baton, Lasting, "power"},
         {"power-site", 2, &Life::cutPowerOfSite, running, Lasting, "power"},
         {"connections", 1, &Life::useUpConnections, running, Lasting, "refusals"},
+        {"work", 16, &Life::dieDuringWork, &Life::possibleWork, Alone, "refusals"},
         {"promote", 0, &Life::endOutageBySql, besideAnother},
         {"sql-switch", 1, &Life::switchBySql, nextToMaster, Change, "dba"},
         {"reinstall", 8, &Life::reinstall, spare, Alone, "dba"},
@@ -249,6 +250,9 @@ QString MemoryLife::drawAct(const Seen &seen, const std::function<bool(const Act
         constexpr std::array kSeconds{1, 1, 6, 12, 12, 12, 31, 61}; // on both sides of Baton's time limits
         words << QString::number(kSeconds.at(m_random.bounded(int(kSeconds.size()))) + m_random.bounded(6));
     }
+    if (act->deed == &MemoryLife::dieDuringWork)
+        words << (m_random.bounded(3) > 0 ? u"#%1"_s.arg(1 + m_random.bounded(4 << m_random.bounded(6)))
+                                          : QString::number(m_random.bounded(20 << m_random.bounded(11))));
     return words.join(u' ').trimmed();
 }
 

@@ -53,9 +53,10 @@ private Q_SLOTS:
     {
         QFETCH(QStringList, cells);
         const DurabilityPolicy policy = cells.at(1) == u"unmanaged" ? DurabilityPolicy::Unmanaged
-            : cells.at(1) == u"strict"                              ? DurabilityPolicy::Strict
+            : cells.at(1).startsWith(u"strict")                     ? DurabilityPolicy::Strict
                                                                     : DurabilityPolicy::Lossless;
-        const LifeSetup setup{flavorOfRun(), cells.at(4).toUInt(), cells.at(2).toInt(), cells.at(3).toInt(), policy};
+        LifeSetup setup{flavorOfRun(), cells.at(4).toUInt(), cells.at(2).toInt(), cells.at(3).toInt(), policy};
+        setup.startsWithReplicaSide = !cells.at(1).endsWith(u" off");
         const QStringList steps = cells.at(5).split(u"; "_s);
         report(setup, run(setup, steps.size(), steps, false));
     }
@@ -131,6 +132,7 @@ private:
         LifeSetup setup{flavorOfRun(), quint32(seed),
                         numberIn("BATON_LIFE_NODES", kNodes.at(size_t(seed) % kNodes.size())),
                         numberIn("BATON_LIFE_SERVERS", 2 + (seed + seed / 4) % 4), policy};
+        setup.startsWithReplicaSide = seed % 3 == 0;
         if (!qEnvironmentVariableIsEmpty("BATON_LIFE_WITH"))
             setup.with = qEnvironmentVariable("BATON_LIFE_WITH").split(u',');
         const QStringList given = qEnvironmentVariable("BATON_LIFE").split(u"; "_s, Qt::SkipEmptyParts);

@@ -30,6 +30,7 @@ def baton_cluster_keys(clusters: list[Keys]) -> Keys:
     by_name = {str(one["name"]): one for one in clusters}
     filters = [f"alias={name}" for name in sorted(by_name)]
     return {"Durability": {f"alias={name}": one.get("durability", "lossless") for name, one in by_name.items()},
+            "DurabilityFailureDomain": {f"alias={name}": one.get("failure_domain", "host") for name, one in by_name.items()},
             "RecoverMasterClusterFilters": filters,
             "RecoverIntermediateMasterClusterFilters": filters,
             "HAProxyWriterServers": {name: f"{name}/master" for name in by_name},

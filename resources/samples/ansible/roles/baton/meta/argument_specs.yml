@@ -24,6 +24,7 @@ argument_specs:
           writer_port: {type: int, required: true, description: HAProxy's port for the master.}
           reader_port: {type: int, required: true, description: HAProxy's port for the replicas.}
           durability: {type: str, choices: [lossless, strict, unmanaged], description: The policy. The default is lossless.}
+          failure_domain: {type: str, choices: [server, host, environment], description: DurabilityFailureDomain. The default is host.}
           admin_user: {type: str, description: Replaces baton_admin_user.}
           admin_password: {type: str, description: Replaces baton_admin_password.}
       baton_removed_clusters:
