@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/durability/connectionlimit.h"
 
-#include "model/analysis/receivererror.h"
-
 namespace baton {
 
 bool needsConnection(const Cluster &cluster, const Server &master, DurabilityAction next)
@@ -12,10 +10,11 @@ bool needsConnection(const Cluster &cluster, const Server &master, DurabilityAct
     if (!record || record->successor.isValid() || master.instance.commits.waiting == 0
         || unacknowledgedFor(master) == Duration::zero())
         return false;
+    constexpr int kConnectionsUsedUp = 1040;
     const auto isRefused = [](const ServerPtr &replica) {
         const Replication &link = replica->instance.replication;
         return replica->observation.valid() && link.ioThread == ThreadState::Other
-            && link.lastIoErrno == kTooManyConnections;
+            && link.lastIoErrno == kConnectionsUsedUp;
     };
     // Under `strict` a stall can last for hours, and the applications would fill any room.
     return record->policy == DurabilityPolicy::Lossless || next == DurabilityAction::EnableReplica

@@ -44,6 +44,19 @@ void writeAcknowledgerChoice(PlanWriter &writer, const AcknowledgerChoice &choic
             .text = u"replica off"_s;
 }
 
+void writeDepartureCheck(PlanWriter &writer, const Server &server, const AcknowledgerChoice &choice,
+                         OnFailure onFailure)
+{
+    const InstanceKey &key = server.key();
+    const bool isEnabled =
+        choice.enabled.contains(key) || (server.instance.semiSync.replicaEnabled && !choice.disabled.contains(key));
+    writer.stage(QStringLiteral("End earlier requests"));
+    writer
+        .step(StepKind::ChangeSemiSync, key, QStringLiteral("No earlier request may attach it to the old master."),
+              onFailure)
+        .text = isEnabled ? u"replica on"_s : u"replica off"_s;
+}
+
 void writeRecordStep(PlanWriter &writer, const InstanceKey &oldMaster, const InstanceKey &successor)
 {
     writer

@@ -25,6 +25,10 @@ AcknowledgerChoice chooseForSuccessor(const QList<ServerPtr> &replicas, const Se
 /// Adds a stage that switches the replica side of semi-sync as chosen.
 void writeAcknowledgerChoice(PlanWriter &writer, const AcknowledgerChoice &choice, OnFailure onFailure);
 
+/// Adds a stage that changes nothing. It takes the server's lock, and fails if the server replicates from the old master after all.
+void writeDepartureCheck(PlanWriter &writer, const Server &server, const AcknowledgerChoice &choice,
+                         OnFailure onFailure);
+
 /// Adds the step that stores Plan::masterChange to the present stage.
 void writeRecordStep(PlanWriter &writer, const InstanceKey &oldMaster, const InstanceKey &successor);
 

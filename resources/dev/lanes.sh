@@ -306,7 +306,7 @@ lane_simulation() {
 }
 
 check_large_bounds() {
-  BATON_CHECKER_BOUNDS="2 3 1,3 2 1,2 2 2,2 2 1 switchover,3 1 2 switchover,3 2 1 across,3 2 1 strict across,3 2 1 keeps-relay-logs" \
+  BATON_CHECKER_BOUNDS="2 3 1,3 2 1,2 2 2,2 2 1 switchover,3 1 2 switchover,3 2 1 across,3 2 1 strict across,3 2 1 keeps-relay-logs,3 2 1 starts-off,2 3 1 short-runs" \
     BATON_CHECKER_SAFEGUARDS=1 BATON_TEST_CLASS=TstChecker QTEST_FUNCTION_TIMEOUT=7200000 "$(bin_of dev)/tst_unit_durability" \
     | sed -E 's/^Totals: ([0-9]+ passed, [0-9]+ failed).*/\1/; /^\*\*\*/d'
 }

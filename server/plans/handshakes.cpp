@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // A replica needs some 20 round trips to connect to its source. How a runner allows for them.
+#include "model/durability/masterchange.h"
 #include "model/topology/roundtrips.h"
 #include "server/plans/planrunner.h"
 #include "server/steps/replication/waitingsteps.h"
@@ -22,11 +23,13 @@ Duration PlanRunner::timeForHandshake(const Step &step)
     return kHandshakeRoundTrips * std::max(m_jobs.roundTripTo(step.target), toSource);
 }
 
-/// A failover under a policy repoints the replicas before the promotion. It then waits only for their login, because the first commits
-/// wait for the rest.
+/// A failover under a policy repoints the replicas before the promotion, and a switchover may attach the old master. They then wait only
+/// for the login, because the first commits wait for the rest.
 bool PlanRunner::overlapsPromotion(const Step &step) const
 {
     const Plan &plan = m_result.plan;
+    if (attachesBeforePromotion(step))
+        return m_result.successorBinlog.isEmpty();
     return step.kind == StepKind::PointTo && step.other == plan.successor && !plan.masterChange.isEmpty()
         && !plan.isSwitch() && !m_result.pastNoReturn;
 }
@@ -37,7 +40,7 @@ void PlanRunner::awaitHandshakes()
     std::vector<std::future<Ended>> waits;
     for (const StepRecord &loggedIn : std::exchange(m_inHandshake, {})) {
         m_done.removeIf([&loggedIn](const StepRecord &one) {
-            return one.step.kind == StepKind::PointTo && one.step.target == loggedIn.step.target;
+            return one.step.kind == loggedIn.step.kind && one.step.target == loggedIn.step.target;
         });
         waits.push_back(std::async(std::launch::async, [this, loggedIn] {
             const StepOutcome outcome = awaitHandshake(m_jobs, loggedIn.step);

@@ -205,7 +205,7 @@ PlanRunner::Next PlanRunner::pass(int index)
     }
     if (first.kind == StepKind::ResetReplication && m_postponedAttach >= 0)
         (void)absorb(runStage(std::exchange(m_postponedAttach, -1)));
-    if (m_result.pastNoReturn && index > m_passedAt)
+    if (m_result.pastNoReturn && index > m_passedAt && first.kind != StepKind::SetWriteable)
         awaitHandshakes();
     m_delegate.reached(m_result);
     const QList<Ended> ended = runStage(index);

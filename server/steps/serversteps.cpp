@@ -207,6 +207,7 @@ constexpr std::array kServerSteps{
             [](ServerJob &job, const Task &t) {
                 Entrance entrance = t.entrance;
                 entrance.master = t.address.keyFor(job.instance.replication);
+                entrance.endsAtLogin = t.options.endsAtLogin;
                 return withoutHold(
                     job, [&] { return attachWithoutEvents(job, entrance, t.step.starts, t.clock, t.deadline); });
             },

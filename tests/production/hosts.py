@@ -116,7 +116,7 @@ class Hosts:
                        f"mariadb -e {shlex.quote(ACCOUNTS)}; systemctl stop mariadb")
         options = "etc/mysql/mariadb.conf.d/90-site.cnf"
         self.write("db1", f"/{options}", "[mysqld]\nbind_address=0.0.0.0\nlog_bin=bin\nrelay_log=relay\nlog_slave_updates=ON\n"
-                                         "read_only=ON\nrpl_semi_sync_slave_enabled=ON\nsync_binlog=1\n")
+                                         "read_only=ON\nrpl_semi_sync_slave_enabled=OFF\nsync_binlog=1\n")
         self._multiply(CLUSTERS["shop"], options)
         sql("db1", "SET GLOBAL read_only = OFF")
         for name in CLUSTERS["shop"][1:]:

@@ -307,24 +307,6 @@ MasterChange planMasterChange(const FailoverCase &c, const AcknowledgerChoice &c
     return change;
 }
 
-/// These steps change nothing. They take each server's lock, and fail if it replicates from the old master after all.
-void writeDepartureChecks(PlanWriter &writer, const FailoverCase &c, const AcknowledgerChoice &choice,
-                          OnFailure onFailure)
-{
-    writer.stage(QStringLiteral("End earlier requests"));
-    for (const InstanceKey &key : c.last.departed) {
-        const ServerPtr server = findMember(c.cluster, key);
-        if (c.replicas.contains(server))
-            continue;
-        const bool isEnabled = choice.enabled.contains(key)
-            || (server->instance.semiSync.replicaEnabled && !choice.disabled.contains(key));
-        writer
-            .step(StepKind::ChangeSemiSync, key, QStringLiteral("No earlier request may attach it to the old master."),
-                  onFailure)
-            .text = isEnabled ? QStringLiteral("replica on") : QStringLiteral("replica off");
-    }
-}
-
 /// Under a durability policy. A stopped IO thread starts again with its server, so every replica that can acknowledge gets another
 /// source before the promotion. Returns those that replicate from the new master by then.
 QList<InstanceKey> writeFencedPromotion(PlanWriter &writer, Plan &plan, const FailoverCase &c)
@@ -355,7 +337,10 @@ QList<InstanceKey> writeFencedPromotion(PlanWriter &writer, Plan &plan, const Fa
     writer.endSemiSyncWaits(early);
     writeAcknowledgerChoice(writer, choice, OnFailure::Continue);
     const OnFailure orAbort = change.needsProof ? OnFailure::Abort : OnFailure::Continue;
-    writeDepartureChecks(writer, c, choice, orAbort);
+    for (const InstanceKey &key : c.last.departed) {
+        if (const ServerPtr server = findMember(c.cluster, key); !c.replicas.contains(server))
+            writeDepartureCheck(writer, *server, choice, orAbort);
+    }
     writer.stage(QStringLiteral("Take the replicas from the old master"));
     const OnFailure onFailure = change.needsProof ? OnFailure::Abort : OnFailure::LoseTarget;
     for (const ServerPtr &replica : c.replicas) {

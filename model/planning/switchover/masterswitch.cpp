@@ -279,11 +279,14 @@ Status writeHandover(ChangeWriter &writer, const Handover &h)
                     OnFailure::Abort);
     }
     if (attachesFirst) {
-        Step &attach = writer.attachFormerMaster(*h.master, successor, OnFailure::Abort);
+        writer.place(*h.master, successor);
+        stages.stage(QStringLiteral("Attach as a replica"), true);
+        Step &attach = stages.step(
+            StepKind::Attach, master,
+            QStringLiteral("It is the only server that will acknowledge, so it connects before the first write."),
+            OnFailure::Abort);
+        attach.other = successor;
         attach.text = kBeforePromotion;
-        attach.why =
-            QStringLiteral("It is the only server that will acknowledge, so it connects before the first write.");
-        writer.plan().stages.last().pointOfNoReturn = true;
     }
     stages.stage(QStringLiteral("Promote"), true);
     stages.step(StepKind::SetWriteable, successor, QStringLiteral("It is the master from here on."), OnFailure::Abort);
@@ -302,7 +305,13 @@ void attachMaster(ChangeWriter &writer, const Handover &h)
     if (!may.ok()) {
         plan.warn(u"left-detached", QStringLiteral("%1 stays read-only and without a master: %2"),
                   {master.toString(), may.error().message});
-    } else if (!waitsForOldMaster(plan)) {
+    } else if (waitsForOldMaster(plan)) {
+        stages.stage(QStringLiteral("Disable semi-sync as master"));
+        Step &off = stages.step(StepKind::ChangeSemiSync, master,
+                                QStringLiteral("No replica will acknowledge what it applies."), OnFailure::Continue);
+        off.text = QStringLiteral("master off");
+        off.other = successor;
+    } else {
         writer.attachFormerMaster(*h.master, successor, OnFailure::LoseTarget).starts =
             h.startsMaster ? Threads::Both : Threads::None;
         if (!h.startsMaster)
@@ -348,9 +357,11 @@ Duration expectedOutage(const Handover &h, const Plan &plan)
     constexpr Duration kMove = 50ms;
     constexpr int kRoundTrips = 12;
     const Duration roundTrip = longestRoundTrip({h.master, h.successor});
-    const bool connectsReplica = !h.needed.isEmpty() || waitsForOldMaster(plan);
-    return work + kRoundTrips * roundTrip
-        + (connectsReplica ? kMove + (kLoginRoundTrips + kHandshakeRoundTrips) * roundTrip : Duration::zero());
+    constexpr int kAttachRoundTrips = 20;
+    const int connecting = !h.needed.isEmpty() ? kLoginRoundTrips + kHandshakeRoundTrips
+        : waitsForOldMaster(plan)              ? kAttachRoundTrips
+                                               : 0;
+    return work + (connecting > 0 ? kMove : Duration::zero()) + (kRoundTrips + connecting) * roundTrip;
 }
 
 /// Notes the fate of each replica, once all moves are written.

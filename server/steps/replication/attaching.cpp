@@ -8,6 +8,8 @@
 #include "model/planning/changes/movemethods.h"
 #include "server/steps/replication/waitingsteps.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 #include <array>
 #include <thread>
@@ -30,10 +32,15 @@ Error noAccount(const Instance &source, const QString &why)
             0};
 }
 
+QString userQuestion(const QString &user)
+{
+    return QStringLiteral("SELECT User FROM mysql.user WHERE User = ") + sqlQuoted(user);
+}
+
 /// The file's account need not exist in every cluster.
 bool lacksUser(ServerJob &job, const QString &user)
 {
-    const Answer answer = job.link.ask(QStringLiteral("SELECT User FROM mysql.user WHERE User = ") + sqlQuoted(user));
+    const Answer answer = job.link.ask(userQuestion(user));
     return !answer.error && answer.sets.value(0).isEmpty();
 }
 
@@ -78,10 +85,28 @@ bool saysItLacksTls(ServerJob &job)
         && answer.sets.first().text(u"Value").isEmpty();
 }
 
+/// What askedOf() is going to ask the candidate of a switchover, while nobody can write.
+QList<QStringList> queriesOfEntrance(const Instance &candidate, const Policy &policy)
+{
+    const QString account = !policy.credentialsQuery.isEmpty() ? policy.credentialsQuery
+        : !policy.replicationUser.isEmpty()                    ? userQuestion(policy.replicationUser)
+        : candidate.version.isMariaDb()                        ? QString()
+                                                               : accountQuestion(candidate);
+    QList<QStringList> queries{{QString::fromLatin1(dialectFor(candidate.version).replicaStatus)}};
+    // A configured query may be several statements, or end in a comment.
+    static const QRegularExpression kUnsafe(QStringLiteral("[;#]|--|^\\s*CALL"),
+                                            QRegularExpression::CaseInsensitiveOption);
+    if (!account.isEmpty() && !account.contains(kUnsafe))
+        queries << QStringList{account};
+    return queries;
+}
+
 /// The account and settings with which the server itself replicates.
 Result<Entrance> askedOf(ServerJobs &jobs, const InstanceKey &key, const Policy &policy)
 {
     return jobs.with<Entrance>(key, kAskBudget, [policy](ServerJob &job) -> Result<Entrance> {
+        if (job.instance.readOnly && job.instance.isReplica())
+            job.link.prefetch(queriesOfEntrance(job.instance, policy));
         BATON_CHECK(job.look());
         Entrance entrance;
         entrance.state = job.instance;
@@ -288,7 +313,8 @@ StepOutcome attach(ServerJob &job, const Entrance &to, Threads starts, const Clo
         return failed(withoutSecret(linked.error(), to.secret));
     if (starts == Threads::None)
         return {Done{}, QStringLiteral("points to %1, and is not started").arg(to.master.toString())};
-    const StepOutcome done = pointTo(job, {.master = to.master, .mayResetRelayLog = true}, clock, deadline);
+    const StepOutcome done =
+        pointTo(job, {.master = to.master, .mayResetRelayLog = true, .endsAtLogin = to.endsAtLogin}, clock, deadline);
     // Compared by text, because MySQL 8.0 and later report error 1236 (binary logs are missing) under a number of their own.
     if (done.status.ok() || !done.status.error().message.contains(u"fatal error 1236"))
         return done;

@@ -26,6 +26,7 @@ struct Entrance {
     bool acknowledges = false; ///< the server that was asked for this acknowledges commits (semi-sync)
     Status told = Done{};      ///< why there is no account
     QString unread{};          ///< why some settings are missing, as the end of a sentence
+    bool endsAtLogin = false;  ///< see StepOptions
 };
 
 /// The error without the password: servers may quote the statement that held it.

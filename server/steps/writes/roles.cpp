@@ -100,7 +100,8 @@ StepOutcome resetReplication(ServerJob &job)
 StepOutcome attachWithoutEvents(ServerJob &job, const Entrance &to, Threads starts, const Clock &clock,
                                 Deadline deadline)
 {
-    const bool mayWrite = job.instance.readOnly && !job.instance.superReadOnly;
+    const bool mayWrite =
+        job.instance.readOnly && !job.instance.superReadOnly && !to.endsAtLogin; // or it has just ended them
     const Status events = mayWrite ? endEvents(job) : Status(Done{});
     StepOutcome attached = attach(job, to, starts, clock, deadline);
     if (attached.status.ok() && job.instance.readOnly)

@@ -35,8 +35,8 @@ class Crowded(policies.Managed):
 
         def write(login: dict) -> None:
             while not ended.wait(1):
-                with contextlib.suppress(pymysql.MySQLError, OSError), pymysql.connect(read_timeout=5, autocommit=True, **login) as connection:
-                    connection.cursor().execute("INSERT INTO crowd.t VALUES ()")
+                with contextlib.suppress(pymysql.MySQLError, OSError), pymysql.connect(read_timeout=5, autocommit=True, **login) as session:
+                    session.cursor().execute("INSERT INTO crowd.t VALUES ()")
                     commits.append(now())
         application = {"host": master.host, "port": master.port, "user": "app", "password": "app"}
         logins = [application] * CLIENTS + [{"unix_socket": str(master.socket), "user": "root"}] * administrators

@@ -196,7 +196,8 @@ def _add_tests() -> None:
     for seed in range(first, first + int(os.environ.get("BATON_WORK_ROUNDS", len(DURATIONS)))):
         kind = list(DURATIONS)[seed % len(DURATIONS)]
         cluster = StartingWithReplicaSide if kind in ("switchover", "rejoin") and seed % 3 == 0 else (Three, Four)[seed % 2]
-        setattr(cluster, f"test_the_master_dies_during_a_{kind}_{seed}", lambda self, kind=kind, seed=seed: self.die(kind, random.Random(seed)))
+        setattr(cluster, f"test_the_master_dies_during_a_{kind}_{seed}",
+                lambda self, kind=kind, seed=seed: self.die(kind, random.Random(seed)))
 
 
 _add_tests()

@@ -272,7 +272,7 @@ private Q_SLOTS:
             "    [mysqld]\n"
             "    log_slave_updates=ON\n"
             "    rpl_semi_sync_master_enabled=OFF\n"
-            "    rpl_semi_sync_slave_enabled=ON\n"
+            "    rpl_semi_sync_slave_enabled=OFF\n"
             "    sync_binlog=1\n\n"
             "2. Let a replica take over from a:3306. Applications must be able to follow, as through a proxy:\n"
             "    sudo baton switchover shop\n\n"

@@ -140,8 +140,7 @@ private Q_SLOTS:
         const Result<Plan> plan = change(c, u"graceful-master-takeover-auto"_s, "m", "a");
         QCOMPARE(refusalOf(plan), QString());
         QVERIFY2(
-            stepsOf(*plan, kFencing)
-                .endsWith(u"record-acknowledgers a!, change-semi-sync b!, detach-master-host a!, change-semi-sync m"),
+            stepsOf(*plan, kFencing).endsWith(u"record-acknowledgers a!, change-semi-sync b!, detach-master-host a!"),
             qPrintable(stepsOf(*plan, kFencing)));
         const MasterChange records = masterChangeFrom(plan->masterChange);
         QCOMPARE(records.to.replicas.keys(), QList{keyOf(u"m"_s)});
