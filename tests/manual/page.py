@@ -165,6 +165,8 @@ class Page(stage.Scenario):
                             rf"\g<1>db{number}\g<2>3306", output)
             output = re.sub(rf"(?:(?<=server_id: )|(?<=\[)|(?<=\b0-)){node.server_id}\b", str(number), output)
         output = re.sub(rf"\b{re.escape(os.uname().nodename)}\b", "baton1", output.replace(str(self.baton.folder), "/var/lib/baton"))
+        # The manual's servers have a host each.
+        output = re.sub(r"(?m)^The master shares the host 127\.0\.0\.1 .*\n", "", output)
         # Which lines of progress a drain prints depends on timing.
         output = re.sub(r"(?m)^(?:shop: .*\.\n)+(?=Drain of|Done\. The drain)", "", output)
         output = re.sub(r"^(?:[A-Z-]+  +){3,}[A-Z]+\n(?:.*\S  +\S.*\n)+", realigned, output, flags=re.MULTILINE)

@@ -13,7 +13,7 @@ from ..page import Page, blocks_of
 
 
 class Prepared(Page):
-    """The servers start with the my.cnf of preparing-servers.md, and are then treated as that page says."""
+    """The servers start with the my.cnf of preparing-servers.md, and are then treated as that page says for a cluster without a policy."""
 
     page = "preparing-servers.md"
     semi_sync = False  # my.cnf has it
@@ -24,6 +24,7 @@ class Prepared(Page):
     def options(self) -> tuple[str, ...]:
         mysql, mariadb = blocks_of("preparing-servers.md", "ini")
         lines = (mariadb if self.kind.family == "mariadb" else mysql).splitlines()
+        lines[-1] = lines[-1].replace("OFF", "ON")
         return tuple("--" + line.replace(" = ", "=") for line in lines if not line.startswith(("[", "server_id", "report_host")))
 
     def begin(self, **overrides) -> None:

@@ -79,7 +79,7 @@ private Q_SLOTS:
         QTest::newRow("disconnected before leaving") << boundsFrom(u"3 2 1"_s, DisconnectedBeforeLeaving);
         QTest::newRow("no rollback after promotion") << boundsFrom(u"3 2 1"_s, NoRollbackAfterPromotion);
         QTest::newRow("binary log of a short run") << boundsFrom(u"2 2 1 short-runs"_s, BinlogOfShortRun);
-        QTest::newRow("departure check") << boundsFrom(u"3 2 1"_s, DepartureCheck);
+        QTest::newRow("departure check") << boundsFrom(u"3 2 1 switchover"_s, DepartureCheck);
     }
     void eachSafeguardIsNeeded()
     {
