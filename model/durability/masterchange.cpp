@@ -203,7 +203,7 @@ Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const Instanc
     const bool isIncoming = master == plan.successor && master != plan.oldMaster;
     // The plan that took it from this master has accounted for it.
     // It has just come back, and DurabilityKeeper has yet to record it.
-    if (isDirect && target.semiSync.replicaStatus && !record.replicas.contains(step.target)
+    if (isDirect && !isIncoming && target.semiSync.replicaStatus && !record.replicas.contains(step.target)
         && !record.successor.isValid())
         record.replicas.insert(step.target, confirmedEntry(target));
     const AckReplica entry = record.replicas.value(step.target);

@@ -47,9 +47,10 @@ std::optional<PlanRunner::Next> PlanRunner::settleEarlyAttach(const QList<Ended>
     const bool isAttach = attachesBeforePromotion(ended.first().record.step);
     const auto attach =
         std::ranges::find_if(m_done, [](const StepRecord &one) { return attachesBeforePromotion(one.step); });
-    const bool isEarly = attach != m_done.end() || m_postponedAttach >= 0;
-    bool mayRollBack = isEarly && m_former.isEmpty() && (isAttach || didNothing(ended.first()));
-    if (mayRollBack && attach != m_done.end())
+    if (attach == m_done.end())
+        return std::nullopt;
+    bool mayRollBack = m_former.isEmpty() && (isAttach || didNothing(ended.first()));
+    if (mayRollBack)
         takeBackOne(*attach, mayRollBack);
     if (!mayRollBack) {
         m_unrestored.removeIf([](const StepRecord &one) { return attachesBeforePromotion(one.step); });

@@ -201,6 +201,7 @@ PlanRunner::Next PlanRunner::pass(int index)
     const Step first = stage.steps.value(0);
     if (attachesBeforePromotion(first) && m_delegate.keepsOldMasterLocked()) {
         m_postponedAttach = index;
+        m_passedAt = index + 1; // the promotion
         return Next::Stage;
     }
     if (first.kind == StepKind::ResetReplication && m_postponedAttach >= 0)
