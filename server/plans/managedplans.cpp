@@ -139,7 +139,11 @@ QList<Peer> PlanRunner::peersFor(const Step &step) const
     };
     const bool hasStalled =
         step.kind == StepKind::SetWriteable && plan.isSwitch() && std::ranges::any_of(m_done, isLongAgo);
-    return hasStalled ? plan.peers + QList{Peer{plan.oldMaster}} : plan.peers;
+    if (!hasStalled)
+        return plan.peers;
+    // While the candidate is silent too, Baton itself may be cut off, and the old master's silence shows nothing.
+    const bool isCutOff = !askPeer(m_jobs, {.key = step.target, .mustRespond = true}).ok();
+    return plan.peers + QList{Peer{.key = plan.oldMaster, .mustRespond = isCutOff}};
 }
 
 /// Comes first in a rollback. Otherwise both servers could have the record of a master.
