@@ -298,6 +298,22 @@ Attempts::End DurabilityKeeper::keep(const InstanceKey &master, const Admit &adm
     return {500ms};
 }
 
+/// Also adds those of `others` that have just become replicas of the master.
+static Cluster withNewestServers(Cluster cluster, const FleetSnapshot &fleet, const Server &master,
+                                 const QList<InstanceKey> &others)
+{
+    for (const InstanceKey &key : others) {
+        const ServerPtr server = fleet.find(key);
+        if (server && !cluster.find(key) && server->instance.replication.master == master.key())
+            cluster.servers.insert(std::ranges::lower_bound(cluster.servers, key, {}, &Server::key), server);
+    }
+    for (ServerPtr &server : cluster.servers) {
+        const ServerPtr newest = fleet.find(server->key());
+        server = server->key() == master.key() ? std::make_shared<const Server>(master) : newest ? newest : server;
+    }
+    return cluster;
+}
+
 /// The cluster with the stored record, a response of the master that is newer than that, and even newer ones of the other servers.
 /// Nothing if the master does not respond. Forbidden if a plan has its lock, unless `overridesPlan`.
 Result<std::optional<Cluster>> DurabilityKeeper::look(Round &round, QSet<quint32> &connected, bool overridesPlan)
@@ -338,18 +354,10 @@ Result<std::optional<Cluster>> DurabilityKeeper::look(Round &round, QSet<quint32
     };
     while (std::ranges::any_of(others, isReturning) && m_parts.clock.now() < later + 500ms)
         std::this_thread::sleep_for(20ms);
-    const FleetPtr fleet = m_parts.watch.fleet();
     Server master = *seen;
     master.marks.record = SharedRecord(stored.record);
-    Cluster cluster = *known;
-    for (const InstanceKey &key : std::as_const(others)) {
-        const ServerPtr server = fleet->find(key);
-        if (server && !cluster.find(key) && server->instance.replication.master == round.master)
-            cluster.servers.insert(std::ranges::lower_bound(cluster.servers, key, {}, &Server::key), server);
-    }
-    for (ServerPtr &server : cluster.servers) {
-        const ServerPtr newest = fleet->find(server->key());
-        server = server == seen ? std::make_shared<const Server>(master) : newest ? newest : server;
+    const Cluster cluster = withNewestServers(*known, *m_parts.watch.fleet(), master, others);
+    for (const ServerPtr &server : cluster.servers) {
         if (others.contains(server->key()) && server->observation.lastComplete < later)
             round.silent << server->key();
     }
@@ -375,6 +383,16 @@ void DurabilityKeeper::watchTransfer(Round &round, const Cluster &cluster, const
             return;
         }
     }
+}
+
+static Result<DurabilityAction> logOutcome(const DurabilityStep &step, const Status &done)
+{
+    if (!done.ok())
+        return done.error().code == ErrorCode::Conflict ? Result<DurabilityAction>(DurabilityAction::Look)
+                                                        : done.error();
+    if (!step.why.isEmpty())
+        (step.action == DurabilityAction::GoAlone ? logWarning : logInfo)(step.why + u'.');
+    return step.action;
 }
 
 Result<DurabilityAction> DurabilityKeeper::runRound(Round &round)
@@ -420,13 +438,7 @@ Result<DurabilityAction> DurabilityKeeper::runRound(Round &round)
         && round.stored.record.durability->policy == DurabilityPolicy::Lossless
         && view.now < historyOf(round.master).aloneUntil)
         return DurabilityAction::None;
-    const Status done = carryOut(round, step, *cluster);
-    if (!done.ok())
-        return done.error().code == ErrorCode::Conflict ? Result<DurabilityAction>(DurabilityAction::Look)
-                                                        : done.error();
-    if (!step.why.isEmpty())
-        (step.action == DurabilityAction::GoAlone ? logWarning : logInfo)(step.why + u'.');
-    return step.action;
+    return logOutcome(step, carryOut(round, step, *cluster));
 }
 
 Status DurabilityKeeper::store(const StoredRecord &before, std::optional<DurabilityRecord> record)

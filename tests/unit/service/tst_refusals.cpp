@@ -31,8 +31,7 @@ class TstRefusals : public QObject
         for (const QString &one : std::as_const(site.world.hosts))
             site.servers.with(one, [](MemoryServer &server) { server.acknowledge(); });
         site.start(site.policy.durability.byFilter.first());
-        if (const QString state = site.becomes(u"a"_s, u"protected "_s + acknowledgers);
-            !state.startsWith(u"protected"))
+        if (QString state = site.becomes(u"a"_s, u"protected "_s + acknowledgers); !state.startsWith(u"protected"))
             return state;
         site.servers.write(u"a"_s, 3);
         return site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s);
