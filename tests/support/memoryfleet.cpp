@@ -164,6 +164,12 @@ void MemoryFleet::start(const QString &host)
         server.acknowledgedCommits = server.unacknowledgedCommits = 0;
         server.lastSession = MemoryServer::kFirstSession;
         server.stopReplication(true, true);
+        // Crash recovery commits a transaction that the SQL thread had logged, and that waited for semi-sync.
+        if (const QString last = server.log.value(server.log.size() - 1);
+            !last.isEmpty() && !server.executed.contains(setOf(last))) {
+            server.commitReplicated(last);
+            server.link.relayLog.removeOne(last);
+        }
         if (server.link.exists())
             server.startReplication(true, true);
     });
