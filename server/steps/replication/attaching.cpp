@@ -210,7 +210,9 @@ Status attachNow(ServerJob &job, Entrance to)
             BATON_CHECK(takePartInSemiSync(job));
         beginLog(job, to.state);
         const QString change = statements.takeLast();
-        Status changed = runSourceChange(job, statements, change);
+        // Where nobody can write yet, starting in the same request saves two round trips.
+        const QStringList start = to.endsAtLogin ? wordsFor(job.instance).start(Threads::Both) : QStringList();
+        Status changed = runSourceChange(job, statements, change, start);
         // A power failure during an earlier attempt has left files that the server cannot read.
         if (!changed.ok() && isRelayLogError(changed.error().native))
             changed = runSourceChange(job, QStringList{wordsFor(job.instance).resetRelayLog()} + statements, change);
