@@ -18,6 +18,7 @@ from sandbox import TooLate, process
 from sandbox.writer import Writer
 
 from .. import servers
+from ..switchover import switching
 from . import policies
 
 # About how many seconds each kind takes on MariaDB and on MySQL. That spreads the deaths over the work.
@@ -186,6 +187,24 @@ class StartingWithReplicaSide(AtWork):
     """On MySQL, such a replica acknowledges before it accepts Baton's connection, so its return is not tried here."""
 
     starts_with_replica_side = True
+
+
+class PairWithPrivilegedWriter(policies.Managed):
+    """The application ignores read_only, so the old master stays locked until the promotion."""
+
+    nodes, flavors, starts_with_replica_side = 2, ("mariadb",), False
+
+    def test_the_old_master_is_attached_after_the_promotion(self):
+        old, new = self.sb.nodes
+        with switching.Mighty(self.sb.nodes, 500000) as application:
+            self.wait(lambda: len(application.acknowledged) > 20, 30, "the application writes")
+            self.baton.api(f"graceful-master-takeover-auto/{old.host}/{old.port}/{new.host}/{new.port}", timeout=60)
+            before = len(application.acknowledged)
+            self.wait(lambda: len(application.acknowledged) > before + 100, 30, "it has found the new master")
+        self.await_set("n2", "n1")
+        self.assertEqual(set(application.acknowledged) - servers.rows_of(new), set(), "only the old master has them")
+        self.assertEqual(self.store("SELECT kind FROM baton_step WHERE kind IN ('attach', 'set-writeable') ORDER BY seq"),
+                         [("set-writeable",), ("attach",)])
 
 
 def _add_tests() -> None:

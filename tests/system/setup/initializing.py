@@ -134,6 +134,7 @@ class Initializing(InitUser):
         self.assertNotIn(password, terminal.screen)
         self.assertRegex(terminal.screen, r"lossless behaves as strict.*\s+SET GLOBAL rpl_semi_sync_\w+_enabled=OFF;")
         self.assertEqual(json.loads(self.baton.config.read_bytes())["Durability"], {"alias=main": "lossless"})
+        self.assertEqual(json.loads(self.baton.config.read_bytes())["DurabilityFailureDomain"], {"alias=main": "host"})
         self.assertEqual(json.loads(self.baton.config.read_bytes())["MySQLTopologyCredentialsConfigFile"], str(self.credentials))
 
     @same_everywhere

@@ -50,8 +50,8 @@ public:
     Id beforeStep(const State &state, int master);
     /// The record as a failover would read it if it lacked the safeguard.
     Id withoutSafeguard(const World &world, Id record);
-    /// What GTIDs the text names.
     bool isOfPresentRun(const World &world, int server, const AckReplica &entry) const;
+    /// What GTIDs the text names.
     static Mask writesIn(const World &world, const QString &gtids);
 
     static InstanceKey keyOf(int server);

@@ -71,8 +71,8 @@ struct PlanRun {
     bool isRecorded = false;
     bool isPromoted = false;
     bool rollsBack = false;
-    std::uint16_t isAttached =
-        0; ///< the attach of the old master was sent before the promotion. Two bytes avoid padding
+    /// The attach of the old master was sent before the promotion. Two bytes avoid padding.
+    std::uint16_t isAttached = 0;
 };
 
 /// Compared and hashed byte by byte.

@@ -148,6 +148,29 @@ private Q_SLOTS:
         QVERIFY(site.service->until([&] { return problemsOf(*site.service) == QStringList{u"shares-data-center"_s}; }));
     }
 
+    void readinessNamesTheOutageWhileTheNextProcessRepeatsAFailover()
+    {
+        for (int statement = 1; statement < 400; statement += everyNth()) {
+            PolicySite site;
+            QCOMPARE(site.becomes(u"a"_s, u"protected b c"_s), u"protected b c"_s);
+            site.service->killAt(statement);
+            site.servers.kill(u"a"_s);
+            QVERIFY(site.service->until([&] { return site.service->isKilled(); }));
+            site.start(DurabilityPolicy::Lossless);
+            QStringList untrue;
+            QVERIFY(site.awaitBetweenStatements([&] {
+                if (isWritable(site.servers, u"b"_s) || isWritable(site.servers, u"c"_s))
+                    return true;
+                for (const Readiness &one : site.service->real.readiness.all()) {
+                    if (one.ready() && !one.isMasterDown && !one.isFailingOver)
+                        untrue = {u"%1: %2"_s.arg(statement).arg(toText(one))};
+                }
+                return false;
+            }));
+            QCOMPARE(untrue, QStringList());
+        }
+    }
+
     void aPartitionInTwoStepsDelaysTheFailoverOnlyBySeconds()
     {
         PolicySite site;
