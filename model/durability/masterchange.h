@@ -28,6 +28,9 @@ bool attachesBeforePromotion(const Step &step);
 /// Step::text of that step.
 inline const QString kBeforePromotion = QStringLiteral("before-promotion");
 
+/// Step::text of a FlushLogs that spares a server which has just started; see AckReplica::binlogOfShortRun.
+inline const QString kUnlessJustStarted = QStringLiteral("unless-just-started");
+
 /// The record of a new master, for which `replicas` can acknowledge. Without any, it is alone under `lossless`.
 DurabilityRecord recordForSuccessor(const DurabilityRecord &former, const Server &successor,
                                     const QList<ServerPtr> &replicas);

@@ -115,8 +115,10 @@ void writePreparation(PlanWriter &stages, const Handover &h)
     stages.step(StepKind::EndDowntime, successor,
                 QStringLiteral("A downtime would keep Baton from replacing the new master if it fails."),
                 OnFailure::Continue);
-    stages.step(StepKind::FlushLogs, successor,
-                QStringLiteral("Its replicas find their position sooner in a new binary log."), OnFailure::Continue);
+    stages
+        .step(StepKind::FlushLogs, successor,
+              QStringLiteral("Its replicas find their position sooner in a new binary log."), OnFailure::Continue)
+        .text = durabilityOf(*h.master) ? kUnlessJustStarted : QString();
     if (!h.forced) {
         stages.stage(QStringLiteral("Hooks before the switchover"));
         stages.hooks(QStringLiteral("PreGracefulTakeoverProcesses"), QStringLiteral("Hooks may refuse the switchover."),

@@ -3,6 +3,7 @@
 #include "server/steps/replication/tending.h"
 
 #include "model/analysis/receivererror.h"
+#include "model/durability/masterchange.h"
 #include "model/gtid/gtidset.h"
 #include "model/gtid/mariadbgtid.h"
 #include "model/gtid/transactions.h"
@@ -184,8 +185,12 @@ StepOutcome injectEmpty(ServerJob &job, const QString &gtids, const Clock &clock
 
 StepOutcome flushLogs(ServerJob &job, const QString &file)
 {
+    constexpr qint64 kJustStartedSeconds = 60;
+    const bool sparesNewLog = file == kUnlessJustStarted;
+    if (sparesNewLog && job.instance.uptimeSeconds < kJustStartedSeconds)
+        return {Done{}, QStringLiteral("it has just begun a new binary log")};
     const Coordinates until{file, 0};
-    qint64 left = file.isEmpty() ? 1 : until.fileNumber() - job.instance.binlog.fileNumber();
+    qint64 left = file.isEmpty() || sparesNewLog ? 1 : until.fileNumber() - job.instance.binlog.fileNumber();
     for (; left > 0; --left) {
         if (const Status flushed = job.link.execute(QStringLiteral("FLUSH BINARY LOGS")); !flushed.ok())
             return failed(flushed.error());

@@ -189,6 +189,30 @@ class StartingWithReplicaSide(AtWork):
     starts_with_replica_side = True
 
 
+class CandidateHasJustStarted(AtWork):
+    """Its entry in the record still depends on the number of its binary log."""
+
+    def configured(self) -> dict:
+        return super().configured() | {"PreGracefulTakeoverProcesses": [f"kill -9 {self.sb.master.pid}"]}
+
+    def prepare(self) -> None:
+        self.sb.fault("n2", "stop")
+        self.sb.fault("n2", "start")
+
+    def await_set(self, master: str, *replicas: str, seconds: float = 30) -> None:
+        """Does not wait until their runs are long."""
+        self.wait(lambda: any(one["protection"]["state"] == "protected" and len(one["protection"]["acknowledgers"]) == len(replicas)
+                              for one in self.baton.get("v2/readiness")), seconds, f"{master} is protected")
+
+    def test_a_master_that_dies_in_the_switchover_is_replaced(self):
+        self.ends_otherwise = "the work is broken off"
+        with self.sb.writer(rate=100) as writer:
+            with contextlib.suppress(ApiError):
+                self.switchover()
+            ack = writer.await_ack(0, 30, other_than="n1")
+        self.assert_has_all(writer, next(node for node in self.sb.nodes if node.address == ack.node))
+
+
 class PairWithPrivilegedWriter(policies.Managed):
     """The application ignores read_only, so the old master stays locked until the promotion."""
 
