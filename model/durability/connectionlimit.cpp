@@ -30,7 +30,8 @@ std::optional<LimitChange> nextLimitChange(const Server &server, bool isNeeded)
     if (!server.observation.valid() || present == 0)
         return std::nullopt;
     // Any other value comes from a restart, or from a person.
-    const bool isRaised = recorded && present > recorded->former && present <= recorded->raised;
+    const bool isRaised = recorded && present > recorded->former && present <= recorded->raised
+        && (present == recorded->raised || (present - recorded->former) % kStep == 0);
     const int former = isRaised ? recorded->former : present;
     if (isNeeded && unacknowledgedFor(server) > Duration::zero()) {
         const int raised = std::min({present + kStep, former + kMostAdded, kLargest});

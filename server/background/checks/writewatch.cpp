@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/checks/writewatch.h"
 
+#include "model/analysis/receivererror.h"
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
@@ -216,9 +217,15 @@ void WriteWatch::look(const std::shared_ptr<const JobContext> &context, const In
 {
     m_yield();
     const Mono at = m_clock.now();
+    // This session may have the server's only reserved connection, which the probe needs more.
+    const ServerPtr server = m_fleet()->find(key);
+    const bool closes = server && server->observation.errorNumber == kTooManyConnections;
     const Result<Answer> answer =
-        context->jobs.with<Answer>(key, kBudget, [ended, filters](ServerJob &job) -> Result<Answer> {
-            return askForWrites(job.link, ended, filters ? waitingSessionsQuery() : kAllSessionsQuery);
+        context->jobs.with<Answer>(key, kBudget, [ended, filters, closes](ServerJob &job) -> Result<Answer> {
+            Answer writes = askForWrites(job.link, ended, filters ? waitingSessionsQuery() : kAllSessionsQuery);
+            if (closes)
+                job.link.close();
+            return writes;
         });
     std::unique_lock lock(m_mutex);
     const bool isLocked = m_seen[key].told.hindrance == WriteHindrance::Lock;

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 
 import pymysql
 
+from sandbox import process
 from sandbox.node import Node
 from sandbox.writer import now
 
@@ -70,6 +71,21 @@ class UsedUpConnections(Crowded):
             self.await_commit(commits)
             self.await_limit_restored()
         self.assertEqual(int(self.sb.master.value("SELECT @@max_connections")), 151)
+        self.sb.fault("n2", "start")
+        self.await_set("n1", "n2", seconds=60)
+
+    def test_a_baton_that_starts_meanwhile_probes_through_the_reserved_connection(self):
+        master = self.sb.master
+        with self.crowd(master) as commits:
+            with servers.root_session(master) as ordinary:
+                self.baton.kill9()
+                self.sb.fault("n2", "kill9")
+                process.wait_until(lambda: sum(one["User"] == "app" and bool(one["Info"]) for one in ordinary("SHOW PROCESSLIST")) >= 149,
+                                   30, "the connections are used up")
+                self.baton.start()
+                self.await_phase("n1", "alone")
+            self.await_commit(commits)
+            self.await_limit_restored()
         self.sb.fault("n2", "start")
         self.await_set("n1", "n2", seconds=60)
 

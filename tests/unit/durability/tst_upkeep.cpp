@@ -111,6 +111,7 @@ private Q_SLOTS:
         QCOMPARE(next(651, RaisedLimit{151, 1151}, false), u"151 151");
         QCOMPARE(next(151, RaisedLimit{151, 651}, false), u"0 0");
         QCOMPARE(next(900, RaisedLimit{151, 651}, false), u"0 0");
+        QCOMPARE(next(333, RaisedLimit{151, 651}, false), u"0 0");
     }
 
     void aReplicaLeavesWhenTheMasterNoLongerListsItAndAnotherHasEverything()
