@@ -227,6 +227,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"undrain-detached", u"%1 does not replicate in this cluster. Run `baton rejoin %1`."},
     {u"undrain-stopped", u"Replication is stopped on %1. Unless that is on purpose, fix any error and run `baton start-replica %1`."},
     {u"undrain-errant", u"The old master %1 has errant transactions, as after a restart without read_only. `baton explain %1` says what to do."},
+    {u"undrain-writable", u"The replica %1 is writable, which would block a failover. Make it read-only."},
     {u"undrain-behind", u"%1 has not caught up yet."},
     {u"undrain-semi-sync", u"The semi-sync settings of %1 are not restored yet."},
     {u"undrain-node", u"Baton's node on %1 is not back yet."},

@@ -71,6 +71,10 @@ Wording awaitService(const Cluster &cluster, const Server &server, const DrainVi
         return {u"drain-awaits-protection"};
     if (isExcusedByDrain(server) && !server.instance.gtidErrant.isEmpty() && hasHandedOver(cluster, server))
         return {u"undrain-errant", name};
+    // Once its drain has ended, it would keep a dead master from being replaced.
+    if (durabilityOf(*master) && server.key() != master->key() && !server.instance.readOnly
+        && !server.observation.past.startsWritable)
+        return {u"undrain-writable", name};
     const bool mayRead = view.rules.publishesReaders && server.key() != master->key()
         && !isExcludedFromReads(cluster, server, {view.rules.policy.reasonableLagSeconds});
     return mayRead && !view.isReader(cluster, server.key()) ? Wording{u"undrain-reader", name} : Wording();
@@ -116,7 +120,8 @@ DrainStatus nextUndrainRound(const DrainStatus &before, const DrainView &view)
         cluster.waitsSince =
             earlier != before.clusters.cend() && earlier->why == cluster.why ? earlier->waitsSince : view.now;
         const bool needsPerson = cluster.why.code == u"undrain-stopped" || cluster.why.code == u"undrain-detached"
-            || cluster.why.code == u"undrain-errant" || cluster.why.code == u"remedy";
+            || cluster.why.code == u"undrain-errant" || cluster.why.code == u"undrain-writable"
+            || cluster.why.code == u"remedy";
         if (cluster.why.code.isEmpty())
             cluster.state = DrainState::Done;
         else if (needsPerson && view.now - cluster.waitsSince > kTimeForRepair)

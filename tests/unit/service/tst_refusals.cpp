@@ -84,6 +84,19 @@ private Q_SLOTS:
                  qPrintable(site.service->described()));
     }
 
+    void anUndrainWaitsUntilTheReplicaIsReadOnly()
+    {
+        DrainSite site(u"e1 e2 e3"_s);
+        QCOMPARE(site.drain(u"e3"_s), u"safe"_s);
+        site.servers.with(u"e3"_s, [](MemoryServer &one) {
+            one.variables[u"read_only"_s] = one.variables[u"super_read_only"_s] = u"OFF"_s;
+        });
+        QCOMPARE(site.undrain(u"e3"_s), u"blocked undrain-writable"_s);
+        site.servers.kill(u"e1"_s);
+        QVERIFY2(site.service->until([&] { return isWritable(site.servers, u"e2"_s); }),
+                 qPrintable(site.service->described()));
+    }
+
     void anyOtherWritableReplicaPages()
     {
         DrainSite site(u"e1 e2 e3"_s);
