@@ -197,7 +197,7 @@ void addProtection(const Explanation &told, const InstanceKey &master, Found &fo
 void addSharedPlaces(const Cluster &cluster, const Server &master, Found &found)
 {
     constexpr std::array<QStringView, 3> kCodes{u"shares-host", u"shares-environment", u"shares-data-center"};
-    for (const SharedPlace &place : sharedPlacesOf(cluster, master)) {
+    for (const SharedPlace &place : sharedPlacesOf(cluster, master, durabilityOf(master))) {
         if (place.isRuledOut)
             found.independent.append({ClusterState::Warning,
                                       {kCodes.at(size_t(place.kind)), {place.name, serverNames(place.replicas)}},

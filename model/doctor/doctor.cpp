@@ -4,6 +4,7 @@
 
 #include "model/doctor/subject.h"
 #include "model/durability/eligibility.h"
+#include "model/durability/serverrecord.h"
 #include "model/readiness/readiness.h"
 #include "model/text/nearestword.h"
 #include "model/topology/drainedservers.h"
@@ -134,7 +135,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
 
 Overview overviewOf(const Examination &examination, const Server &master)
 {
-    const auto &[cluster, configs, policy, silenced, fleet, problems, proxies, protection, sites] = examination;
+    const auto &[cluster, configs, policy, silenced, fleet, problems, proxies, protection, sites, record] = examination;
     Overview all{cluster, policy, master.instance,
                  master.observation.valid() ? configs.value(master.key()) : ServerConfig()};
     all.fleet = fleet;
@@ -143,6 +144,7 @@ Overview overviewOf(const Examination &examination, const Server &master)
     all.configs = configs;
     all.protection = protection ? *protection : protectionOf(cluster, master, policy);
     all.sites = sites;
+    all.record = record ? record : durabilityOf(master);
     all.isManaged = all.protection.policy != DurabilityPolicy::Unmanaged
         || (all.protection.isWanted() && obstacleToPolicy(cluster, master, policy).isEmpty());
     for (const ServerPtr &server : cluster.servers) {

@@ -13,6 +13,7 @@
 
 namespace baton {
 
+struct DurabilityRecord;
 struct Readiness;
 using ServerConfigs = QHash<InstanceKey, ServerConfig>;
 
@@ -43,6 +44,7 @@ struct Examination {
     QList<ProxyFacts> proxies{};
     std::optional<Protection> protection{}; ///< the service's result, for a cluster that was read without its records
     BatonSites sites{};
+    const DurabilityRecord *record = nullptr; ///< the master's, for such a cluster
 };
 
 /// Applies all rules but the silenced ones. Worst first; servers with the same result share one.

@@ -144,7 +144,8 @@ Verdict dataCenters(const Subject &s)
 Verdict failureDomain(const Subject &s)
 {
     const auto isElsewhere = [&s](const ServerPtr &one) { return isRemote(*one, s.server); };
-    QList<SharedPlace> places = s.isMaster ? sharedPlacesOf(s.all.cluster, s.server) : QList<SharedPlace>();
+    QList<SharedPlace> places =
+        s.isMaster ? sharedPlacesOf(s.all.cluster, s.server, s.all.record) : QList<SharedPlace>();
     places.removeIf([&](const SharedPlace &one) { // dataCenters() reports these
         return one.kind == SharedPlace::Kind::DataCenter
             && (one.isRuledOut || std::ranges::any_of(s.all.cluster.servers, isElsewhere));
@@ -176,7 +177,7 @@ Verdict singleAcknowledger(const Subject &s)
 
 Verdict waitCount(const Subject &s)
 {
-    const DurabilityRecord *record = durabilityOf(s.server);
+    const DurabilityRecord *record = s.all.record;
     const int count = record ? record->formerSettings.waitCount : s.instance.semiSync.waitForReplicaCount;
     if (!s.isMaster || !s.all.isManaged || count <= kPolicySemiSync.waitCount)
         return {};

@@ -21,6 +21,7 @@ struct Overview {
     ServerConfigs configs{};
     Protection protection{};
     BatonSites sites{};
+    const DurabilityRecord *record = nullptr; ///< the master's
     bool isManaged = false; ///< a durability policy is in effect, or will be once the remedies are applied
 };
 

@@ -7,9 +7,8 @@
 
 namespace baton {
 
-QList<SharedPlace> sharedPlacesOf(const Cluster &cluster, const Server &master)
+QList<SharedPlace> sharedPlacesOf(const Cluster &cluster, const Server &master, const DurabilityRecord *record)
 {
-    const DurabilityRecord *record = durabilityOf(master);
     if (!record || record->phase != DurabilityPhase::Protected)
         return {};
     QList<SharedPlace> places;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/durability/serverrecord.h"
 #include "model/topology/fleet.h"
 
 namespace baton {
@@ -15,8 +16,8 @@ struct SharedPlace {
     bool isRuledOut = false; ///< the configuration asks Baton to avoid this
 };
 
-/// From the smallest place to the largest. Empty unless the master's record is protected.
-QList<SharedPlace> sharedPlacesOf(const Cluster &cluster, const Server &master);
+/// From the smallest place to the largest. Empty unless the master's record, which may be null, is protected.
+QList<SharedPlace> sharedPlacesOf(const Cluster &cluster, const Server &master, const DurabilityRecord *record);
 
 /// A sentence.
 QString toText(const SharedPlace &place);

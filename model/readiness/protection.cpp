@@ -235,7 +235,7 @@ Protection protectionOf(const Cluster &cluster, const Server &master, const Poli
         // A replica that is not recorded yet can acknowledge too.
         protection.survivesDataCenter = std::ranges::all_of(
             last.intact, [&](const InstanceKey &key) { return isRemote(*cluster.find(key), master); });
-        for (const SharedPlace &place : sharedPlacesOf(cluster, master)) {
+        for (const SharedPlace &place : sharedPlacesOf(cluster, master, record)) {
             if (!place.isRuledOut)
                 protection.notes << toText(place);
         }

@@ -137,7 +137,7 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
     bool reachedAny = false;
     QHash<QString, Error> unreachable;
     for (const ClusterPtr &found : records.asRecorded(survey.clusters)) {
-        const ClusterPtr cluster = records.withDataCenters(*withAlias(found, settings, ports));
+        const ClusterPtr cluster = records.withPlaces(*withAlias(found, settings, ports));
         const Examination examination{*cluster,
                                       survey.configs,
                                       policy,
@@ -146,7 +146,8 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
                                       problemsWithoutMarks(*cluster, policy, survey.rehearsal),
                                       askProxies(cluster, records, settings, unreachable),
                                       records.protectionOf(*cluster),
-                                      records.batonSites(*cluster)};
+                                      records.batonSites(*cluster),
+                                      records.durabilityOf(*cluster)};
         checkup.clusters.append({cluster, checkCluster(examination)});
         checkup.cures.insert(cluster->name, cureOf(examination));
         reachedAny |=

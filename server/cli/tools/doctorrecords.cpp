@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/tools/doctorrecords.h"
 
+#include "model/durability/serverrecord.h"
 #include "model/membership/memberidentity.h"
 #include "model/membership/relatives.h"
 #include "model/topology/fleetquestions.h"
@@ -122,6 +123,7 @@ QList<ClusterPtr> DoctorRecords::asRecorded(const QList<ClusterPtr> &surveyed) c
         for (const ServerPtr &server : absent.values(family)) {
             Server member = *server;
             member.depth = 1;
+            member.instance.readOnly = true; // or it would look like a second master
             tree.servers << std::make_shared<const Server>(std::move(member));
             placed << server->key();
         }
@@ -141,15 +143,22 @@ QString DoctorRecords::dataCenterByName(const QString &host) const
     return QRegularExpression(m_settings.dataCenterPattern).match(host).captured(1);
 }
 
-ClusterPtr DoctorRecords::withDataCenters(Cluster cluster) const
+ClusterPtr DoctorRecords::withPlaces(Cluster cluster) const
 {
     for (ServerPtr &server : cluster.servers) {
         Server placed = *server;
         const ServerPtr stored = storedAs(*server);
         placed.instance.dataCenter = stored ? stored->instance.dataCenter : dataCenterByName(server->key().host);
+        placed.instance.physicalEnvironment = stored ? stored->instance.physicalEnvironment : QString();
         server = std::make_shared<const Server>(std::move(placed));
     }
     return std::make_shared<const Cluster>(std::move(cluster));
+}
+
+const DurabilityRecord *DoctorRecords::durabilityOf(const Cluster &cluster) const
+{
+    const ServerPtr master = cluster.master() ? storedAs(*cluster.master()) : nullptr;
+    return master ? baton::durabilityOf(*master) : nullptr;
 }
 
 std::optional<Protection> DoctorRecords::protectionOf(const Cluster &cluster) const

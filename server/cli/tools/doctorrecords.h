@@ -25,8 +25,10 @@ public:
     /// The trees with what only the backend knows: where an unreachable server belongs and whether it may be down, and which trees are
     /// parts of one cluster.
     QList<ClusterPtr> asRecorded(const QList<ClusterPtr> &surveyed) const;
-    /// The cluster with the data centres that the service has stored, or else those of DataCenterPattern.
-    ClusterPtr withDataCenters(Cluster cluster) const;
+    /// The cluster with the environments and data centres that the service has stored, or else the data centres of DataCenterPattern.
+    ClusterPtr withPlaces(Cluster cluster) const;
+    /// The record of its master; null if the backend has none.
+    const DurabilityRecord *durabilityOf(const Cluster &cluster) const;
     /// Nothing unless the backend shows a policy in effect.
     std::optional<Protection> protectionOf(const Cluster &cluster) const;
     /// What proxies and stores should say of a cluster that has a master, by the names that the service uses.

@@ -6,6 +6,7 @@ import concurrent.futures
 import contextlib
 import os
 import pathlib
+import subprocess
 import unittest
 
 from harness import ApiError, BatonError
@@ -167,6 +168,10 @@ class SharedHost(OnDisks):
         self.sb.fault("n3", "kill9")
         self.await_set("n1", "n2")
         self.wait(lambda: "shares-host" in str(self.baton.explain("n1")), 30, "a warning")
+        argv = [self.baton.binary, f"--config={self.baton.config}", "doctor"]
+        checkup = subprocess.run(argv, capture_output=True, text=True, check=False).stdout
+        self.assertIn("WARNING failure-domain", checkup)
+        self.assertNotIn("split brain", checkup)
         self.sb.fault("n3", "start")
         self.await_set("n1", "n3")
 
