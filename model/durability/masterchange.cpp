@@ -216,7 +216,8 @@ Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const Instanc
         if ((record != before || isUnplanned) && plan.masterChange[u"needsProof"].toBool())
             return Error{ErrorCode::Conflict,
                          u"%1 has restarted, or replicated from %2 again, since Baton stopped its IO thread"_s.arg(
-                             step.target.toString(), master.toString())};
+                             step.target.toString(), master.toString())}
+                .because(kReplicaReturned);
         return before;
     }
     if (!record.replicas.contains(step.target) && target.semiSync.replicaEnabled && connects)

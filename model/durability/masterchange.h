@@ -28,6 +28,9 @@ bool attachesBeforePromotion(const Step &step);
 /// Step::text of that step.
 inline const QString kBeforePromotion = QStringLiteral("before-promotion");
 
+/// The reason with which a failover ends if a replica has come back after the IO threads were stopped.
+constexpr QStringView kReplicaReturned = u"replica-returned";
+
 /// Step::text of a FlushLogs that spares a server which has just started; see AckReplica::binlogOfShortRun.
 inline const QString kUnlessJustStarted = QStringLiteral("unless-just-started");
 

@@ -3,6 +3,7 @@
 #include "server/recovery/recoverer.h"
 
 #include "model/analysis/facts.h"
+#include "model/durability/masterchange.h"
 #include "model/membership/currentmaster.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/channels.h"
@@ -339,7 +340,9 @@ RecoveryEnd Recoverer::recoverAsForecast(const FindingView &view, Forecast &know
     settle(recovery, execution, finding, known.hooks);
     return {true,
             execution.successful,
-            {Gate::Open, execution.errors.join(u"; "), {}},
+            {execution.reason.code == kReplicaReturned ? Gate::EvidenceLacking : Gate::Open,
+             execution.errors.join(u"; "),
+             {}},
             execution.plan.successor,
             execution.plan.warnings};
 }

@@ -118,17 +118,18 @@ Result<RecoveredByHand> RecoveryDispatcher::recoverByHand(const RecoveryOrder &o
 
 void RecoveryDispatcher::pauseAfter(const QString &scope, const RecoveryEnd &end)
 {
-    constexpr Duration kFirst = 10s;
+    // Where only the plan was out of date, the next one is likely to succeed.
+    const Duration first = end.verdict.gate == Gate::EvidenceLacking ? 1s : 10s;
     constexpr Duration kLongest = 160s;
     constexpr Duration kForget = 300s;
     const Mono now = m_clock.now();
-    Duration pause = kFirst;
+    Duration pause = first;
     {
         const std::lock_guard lock(m_mutex);
         Attempts &attempts = m_attempts[scope];
         attempts.count = now - attempts.last > kForget ? 1 : attempts.count + 1;
         attempts.last = now;
-        pause = std::min(kLongest, kFirst * (1 << std::min(attempts.count - 1, 4)));
+        pause = std::min(kLongest, first * (1 << std::min(attempts.count - 1, 4)));
     }
     m_monitor->refuse(scope,
                       {Gate::AntiFlapping,

@@ -70,6 +70,24 @@ private Q_SLOTS:
         QCOMPARE(site.becomes(u"a"_s, u"protected b"_s), u"protected b"_s);
     }
 
+    void aReplicaThatReturnsDuringAFailoverDelaysItOnlyBySeconds()
+    {
+        PolicySite site;
+        site.world.aroundChange = [&servers = site.servers](const QString &, const QString &request, bool isSent) {
+            if (isSent && request.contains(u"STOP ") && !servers.state(u"a"_s).runs && !servers.state(u"c"_s).runs)
+                servers.start(u"c"_s);
+        };
+        site.start(DurabilityPolicy::Lossless);
+        QCOMPARE(site.becomes(u"a"_s, u"protected b c"_s), u"protected b c"_s);
+        site.servers.kill(u"c"_s);
+        QCOMPARE(site.becomes(u"a"_s, u"protected b"_s), u"protected b"_s);
+        site.servers.kill(u"a"_s);
+        VirtualTime::pass(7s);
+        QVERIFY2(site.service->recorded().size() == 2
+                     && isWritable(site.servers, u"b"_s) != isWritable(site.servers, u"c"_s),
+                 qPrintable(site.service->described()));
+    }
+
     void aWritableDrainedReplicaBlocksNoFailover()
     {
         DrainSite site(u"e1 e2 e3"_s);
