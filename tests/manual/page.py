@@ -167,6 +167,8 @@ class Page(stage.Scenario):
         output = re.sub(rf"\b{re.escape(os.uname().nodename)}\b", "baton1", output.replace(str(self.baton.folder), "/var/lib/baton"))
         # The manual's servers have a host each.
         output = re.sub(r"(?m)^The master shares the host 127\.0\.0\.1 .*\n", "", output)
+        output, notes = re.subn(r"(?m)^  INFO failure-domain: .*\n    The master shares the host 127\.0\.0\.1 .*\n.*\n", "", output)
+        output = re.sub(r"\d+(?= info\n)", lambda count: str(int(count[0]) - notes), output)
         # Which lines of progress a drain prints depends on timing.
         output = re.sub(r"(?m)^(?:shop: .*\.\n)+(?=Drain of|Done\. The drain)", "", output)
         output = re.sub(r"^(?:[A-Z-]+  +){3,}[A-Z]+\n(?:.*\S  +\S.*\n)+", realigned, output, flags=re.MULTILINE)

@@ -233,7 +233,8 @@ class AllClearAfterFormerAdvice(Advised):
         self.set_up_as_told()
         self.wait(lambda: json.loads(self.run_baton("-c", "readiness", "-output", "json")), LIMIT, "the backend lacks the cluster")
         self.wait(lambda: self.protection()["state"] == "protected", LIMIT, "the cluster is not protected")
-        self.wait(lambda: "No problem found" in self.run_baton("doctor"), LIMIT, "doctor does not find the record")
+        self.wait(lambda: [check["rule"] for check in json.loads(self.run_baton("doctor", "-json"))["clusters"][0]["checks"]]
+                  == ["failure-domain"], LIMIT, "doctor finds more than that the servers share a host")
         self.assertIn("; protected (lossless)", self.run_baton("-c", "readiness"))
 
         servers.stop_receivers([node for node in self.sb.nodes if not servers.writeable(node)])
