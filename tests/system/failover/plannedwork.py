@@ -172,7 +172,8 @@ class AtWork(policies.Managed):
             with contextlib.suppress(ApiError, BatonError, TooLate, TimeoutError, subprocess.CalledProcessError):
                 work.result(5)
         self.assert_has_all(writer, next(node for node in self.sb.nodes if node.address == ack.node))
-        attempts = [f"; an attempt failed: {one['AllErrors']}" for one in self.baton.recoveries() if not one["IsSuccessful"] and any(one["AllErrors"])]
+        attempts = [f"; an attempt failed: {one['AllErrors']}" for one in self.baton.recoveries()
+                    if not one["IsSuccessful"] and any(one["AllErrors"])]
         print(f"{kind}: {dead} was replaced in {ack.at - moment:.1f} s{''.join(attempts)}")
 
 
