@@ -222,7 +222,7 @@ private Q_SLOTS:
     {
         Site site;
         site.keys.remove(u"Durability");
-        site.set(u"a"_s, u"rpl_semi_sync_master_wait_for_slave_count"_s, u"2"_s);
+        site.set(u"a"_s, u"rpl_semi_sync_source_wait_for_replica_count"_s, u"2"_s);
         QCOMPARE(site.run(u"--dry-run"_s), kExitDone);
         QVERIFY2(site.out.contains(u"is set to wait for 2 replicas"), qPrintable(site.out));
     }
