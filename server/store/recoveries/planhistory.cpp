@@ -184,10 +184,12 @@ Result<std::optional<Wall>> PlanTable::closedByHand(const InstanceKey &server)
     QString uid;
     bool isClosed = false;
     Wall at;
+    // A server that was attached has been a replica since, and whoever promotes it decides anew.
     BATON_CHECK(m_database.read(
-        QStringLiteral("select recovery_uid, kind, ended_at from baton_step where target = ? and kind in (?, ?) and "
+        QStringLiteral("select recovery_uid, kind, ended_at from baton_step where target = ? and kind in (?, ?, ?) and "
                        "state = 'done' order by started_at desc limit 1"),
-        {sqlText(keyToText(server)), toString(StepKind::SetReadOnly), toString(StepKind::SetWriteable)},
+        {sqlText(keyToText(server)), toString(StepKind::SetReadOnly), toString(StepKind::SetWriteable),
+         toString(StepKind::Attach)},
         [&](const Row &row) {
             uid = row.text(0);
             isClosed = row.text(1) == toString(StepKind::SetReadOnly);
