@@ -43,6 +43,8 @@ def examples_in(text: str, sections: tuple[str, ...] = ()) -> list[Example]:
 def is_equivalent(one: str, other: str) -> bool:
     """Whether two outputs differ only in what varies from run to run, and in the padding that depends on it."""
     def stable(text: str) -> list[list[str]]:
+        # A replica that connects quickly has finished its handshake before the promotion.
+        text = re.sub(r"(?s)(point-to \S+) has logged in to (.*?\n)\1 replicates from [^\n]*\n", r"\1 replicates from \2", text)
         return [line.split() for line in VARYING.sub(lambda found: (found["origin"] or "") + "#", text).splitlines()]
     return stable(one) == stable(other)
 
