@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(baton VERSION 0.11.0 LANGUAGES C CXX)
 
 set(BATON_SANITIZE "" CACHE STRING "Sanitizers to build with: address, thread or fuzzer (clang); empty for none")
@@ -11,9 +11,7 @@ option(BATON_CONSOLE "Build the desktop console (needs Qt Quick and QtKeychain)"
 option(BATON_RAFT "Support RaftEnabled (needs libraft)" ON)
 option(BATON_ZOOKEEPER "Support ZkAddress (needs the ZooKeeper C client)" ON)
 
-set(CMAKE_CXX_STANDARD 20)
-set(CMAKE_CXX_STANDARD_REQUIRED ON)
-set(CMAKE_CXX_EXTENSIONS OFF)
+include(resources/cmake/Toolchain.cmake)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 if(CMAKE_INSTALL_PREFIX_INITIALIZED_TO_DEFAULT) # where packages go

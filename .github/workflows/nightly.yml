@@ -18,13 +18,13 @@ jobs:
     steps:
       # The image has no git, so the first checkout is a source archive. The build installs git for the second one.
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
       - run: ./dev build
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
       # The runner's user owns the checkout. raft-upgrade and install read its history.
       - run: git config --global --add safe.directory '*'
-      - uses: mamba-org/setup-micromamba@v2
       # Without the table, no suite is skipped because it has passed before.
       - run: rm tests/passed.tsv && ./dev test --full
   # The full run always has the same seeds.
@@ -36,6 +36,7 @@ jobs:
       options: --init --shm-size=2g
     steps:
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
       - run: ./dev year --in-memory --acts 100000
   # MariaDB's image is Ubuntu, where Baton cannot be built.
   archive:
@@ -43,6 +44,7 @@ jobs:
     container: buildpack-deps:bookworm
     steps:
       - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
       - run: ./dev package --archive
       - uses: actions/upload-artifact@v4
         with:

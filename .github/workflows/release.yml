@@ -20,6 +20,7 @@ jobs:
       - uses: actions/checkout@v4
       # Debian offers the sources of the bundled libraries only in their current versions.
       - run: apt-get update && DEBIAN_FRONTEND=noninteractive apt-get upgrade --yes
+      - uses: mamba-org/setup-micromamba@v2
       - run: ./dev package
       - uses: actions/upload-artifact@v4
         with:

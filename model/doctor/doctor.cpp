@@ -280,7 +280,7 @@ void examine(const Overview &all, const std::vector<Subject> &subjects, const QS
     for (const DoctorRule &rule : kDoctorRules) {
         if (silenced.contains(rule.name) || (isDetached && rule.name != kDetachedRule && rule.name != kRebuildRule))
             continue;
-        if (all.isManaged && std::ranges::find(kManagedRules, rule.name) != kManagedRules.end())
+        if (all.isManaged && std::ranges::contains(kManagedRules, rule.name))
             continue;
         if (hasInnoDbBinlog && (rule.name == u"sync-binlog" || rule.name.startsWith(u"semi-sync")))
             continue;

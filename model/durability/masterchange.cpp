@@ -177,7 +177,7 @@ bool concernsDurability(StepKind kind)
                                 SetWriteable,
                                 SetReadOnly,
                                 EndWriting};
-    return std::ranges::find(kKinds, kind) != kKinds.end();
+    return std::ranges::contains(kKinds, kind);
 }
 
 Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const InstanceKey &master, const Plan &plan,

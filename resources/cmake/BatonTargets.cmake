@@ -10,8 +10,9 @@ endif()
 
 # Options every target of ours is built with.
 add_library(baton_flags INTERFACE)
-target_compile_features(baton_flags INTERFACE cxx_std_20)
 target_compile_options(baton_flags INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor)
+# At level 2, GCC reports the initializer list in `a ? QList{b} : c`, which is safe.
+target_compile_options(baton_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wdangling-pointer=1>)
 if(BATON_JOIN) # takes what is in a source's anonymous namespace for a header's
   target_compile_options(baton_flags INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endif()

@@ -15,7 +15,7 @@ function(baton_export_commands name target)
   target_compile_definitions(${name} PRIVATE $<TARGET_PROPERTY:${target},COMPILE_DEFINITIONS>)
   # With -iquote, Baton's own headers do not count as system headers.
   target_compile_options(${name} PRIVATE -iquote${PROJECT_SOURCE_DIR}
-    $<FILTER:$<TARGET_PROPERTY:${target},COMPILE_OPTIONS>,EXCLUDE,-Werror|-Wno-subobject-linkage>
+    $<FILTER:$<TARGET_PROPERTY:${target},COMPILE_OPTIONS>,EXCLUDE,-Werror|-Wno-subobject-linkage|-Wdangling-pointer>
     $<$<COMPILE_LANGUAGE:CXX>:-include${PROJECT_BINARY_DIR}/baton_common.h>)
 endfunction()
 

@@ -5,12 +5,17 @@
 #   docker build -f resources/container/Dockerfile -t baton .
 ARG BASE=debian:12-slim
 ARG BUILD_BASE=${BASE}
+ARG MICROMAMBA=mambaorg/micromamba:2
+
+FROM ${MICROMAMBA} AS micromamba
 
 FROM ${BUILD_BASE} AS build
 # For libraft, if bookworm-backports is not on the base image's mirror.
 ARG BATON_DEBIAN_MIRROR
 # Debian offers the sources of the bundled libraries only in their current versions.
 RUN apt-get update && DEBIAN_FRONTEND=noninteractive apt-get upgrade --yes
+# ./dev fetches GCC and CMake with it, because Debian's are too old.
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
 WORKDIR /src
 COPY . .
 RUN ./dev package --archive \

@@ -9,12 +9,13 @@ root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd)
 cd "$root"
 say() { printf '%s\n' "arm64: $*" >&2; }
 die() { say "$*"; exit 1; }
-for part in packages build; do
+for part in toolchain packages build; do
   # shellcheck source=/dev/null
   . "resources/dev/$part.sh"
 done
 
-wanted=(cmake ninja-build ccache pkgconf:arm64 g++-aarch64-linux-gnu qemu-user nodejs qt6-base-dev-tools libraft-dev:arm64)
+# Debian 13 has no GCC 16, so Clang compiles, with the linker and the C++ library of Debian's cross GCC.
+wanted=(clang-22 ninja-build ccache pkgconf:arm64 g++-aarch64-linux-gnu qemu-user qt6-base-dev-tools libraft-dev:arm64)
 for package in ${packages_build:?}; do
   case $package in lib* | qt6-* | *-dev) wanted+=("$package:arm64") ;; esac
 done
@@ -25,10 +26,12 @@ for package in "${wanted[@]}" "${demo[@]}"; do
   install_packages "${wanted[@]}" "${demo[@]}"
   break
 done
+need_cmake
+need_node
 
 PKG_CONFIG=aarch64-linux-gnu-pkg-config cmake --preset dev -B build/arm64 -DBATON_CONSOLE=OFF -DCMAKE_{C,CXX}_COMPILER_LAUNCHER=ccache \
   -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 -DCMAKE_CROSSCOMPILING_EMULATOR=qemu-aarch64 \
-  -DCMAKE_C_COMPILER=aarch64-linux-gnu-gcc -DCMAKE_CXX_COMPILER=aarch64-linux-gnu-g++
+  -DCMAKE_C_COMPILER=clang-22 -DCMAKE_CXX_COMPILER=clang++-22 -DCMAKE_{C,CXX}_COMPILER_TARGET=aarch64-linux-gnu -DBATON_WERROR=OFF
 # Emulation is up to twenty times slower. So only the modules are tested that parse or store bytes and numbers, where processors differ.
 modules=(api config core ha model mysql store)
 cmake --build build/arm64 -j "$(nproc)" --target baton "${modules[@]/#/tst_unit_}"

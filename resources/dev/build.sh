@@ -17,11 +17,11 @@ export CCACHE_DEPEND=true
 # bin_of PRESET: the folder that holds `baton`.
 bin_of() { printf '%s\n' "$root/build/$1/bin"; }
 
-# configure PRESET: adds ccache, which the presets do not need; also to a directory that was configured by hand.
+# configure PRESET [OPTION...]: adds ccache, which the presets do not need; also to a directory that was configured by hand.
 configure() {
   if [ -e "build/$1/build.ninja" ] && grep -q '^CMAKE_CXX_COMPILER_LAUNCHER:.*=ccache$' "build/$1/CMakeCache.txt"; then return 0; fi
   say "configuring build/$1"
-  cmake --preset "$1" --no-warn-unused-cli -DBATON_PYTHON="$python" -DCMAKE_{C,CXX}_COMPILER_LAUNCHER=ccache >&2
+  cmake --preset "$1" --no-warn-unused-cli -DBATON_PYTHON="$python" -DCMAKE_{C,CXX}_COMPILER_LAUNCHER=ccache "${@:2}" >&2
 }
 
 # build PRESET [TARGET...]: everything, or only the targets. What the compiler says goes to standard error. Two builds in one folder

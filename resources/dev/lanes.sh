@@ -112,8 +112,8 @@ are_all_among() {
 # Packages for the chosen lanes, all before the first build.
 prepare_lanes() {
   local groups=(build console demo)
-  case " $1 " in *' lint '*) groups+=(lint tidy npm) ;; esac
-  case " $1 " in *' lint '* | *' unit'*) groups+=(javascript) ;; esac
+  case " $1 " in *' lint '*) groups+=(lint tidy) ;; esac
+  case " $1 " in *' lint '* | *' unit'*) groups+=(node) ;; esac
   case " $1 " in *' web '*) groups+=(browser) ;; esac
   case " $1 " in *'console '* | *' qml '*) groups+=(screen) ;; esac
   case " $1 " in *' console '*) groups+=(desktop) ;; esac
@@ -121,7 +121,7 @@ prepare_lanes() {
   case " $1 " in *' chaos '*) groups+=(pointing firewall) ;; esac
   case " $1 " in *' system-asan '* | *' system-mariadb '*) groups+=(backup) ;; esac
   case " $1 " in *' publishing '*) groups+=(paging ansible distance) ;; esac
-  case " $1 " in *' system-mysql56 '*) groups+=(npm) ;; esac
+  case " $1 " in *' system-mysql56 '*) groups+=(node) ;; esac
   case " $1 " in *'asan '* | *'tsan '* | *' fuzz '*) (need "${groups[@]}" clang) && return ;; esac
   need "${groups[@]}"
 }
@@ -316,7 +316,7 @@ lane_checker() { counted check_large_bounds; }
 sanitized() {
   local preset=$1 through=()
   shift
-  # ThreadSanitizer of GCC 12 cannot live with the address randomisation of newer kernels.
+  # ThreadSanitizer of older GCCs cannot live with the address randomisation of newer kernels.
   [ "$preset" != tsan ] || ! setarch -R true 2>/dev/null || through=(setarch -R)
   env QTEST_DISABLE_STACK_DUMP=1 ASAN_OPTIONS="detect_leaks=1" LSAN_OPTIONS="suppressions=$root/resources/dev/lsan.supp:print_suppressions=0" \
     UBSAN_OPTIONS="print_stacktrace=1:halt_on_error=1" TSAN_OPTIONS="suppressions=$root/resources/dev/tsan.supp:exitcode=66" \

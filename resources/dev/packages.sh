@@ -4,7 +4,7 @@
 #
 # Installs missing Debian packages. Nothing is asked of the network when nothing is missing.
 
-packages_build="g++ cmake ninja-build ccache pkg-config git qt6-base-dev qt6-httpserver-dev qt6-websockets-dev
+packages_build="libc6-dev binutils ca-certificates ninja-build ccache pkg-config git qt6-base-dev qt6-httpserver-dev qt6-websockets-dev
   libqt6sql6-mysql libqt6sql6-sqlite libmariadb-dev libssl-dev zlib1g-dev libgl-dev libuv1-dev liblz4-dev
   libzookeeper-mt-dev prometheus-cpp-dev"
 packages_console="qt6-declarative-dev qt6-declarative-dev-tools qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools qt6-svg-dev qtkeychain-qt6-dev
@@ -19,11 +19,9 @@ packages_firewall="iptables"
 packages_distance="vde-switch vde-wirefilter"
 packages_backup="mariadb-backup"
 packages_paging="prometheus-alertmanager"
-packages_npm="nodejs npm"
 packages_lint="python3 python3-pymysql python3-jsonschema git clang-format shellcheck ansible-lint"
-packages_javascript="nodejs node-typescript"
 packages_browser="chromium chromium-driver python3-selenium fonts-noto-cjk"
-packages_tidy="clang-tidy"
+packages_tidy="clang-tidy-22"
 packages_package="dpkg-dev file logrotate zsh rpm"
 packages_root="mmdebstrap debian-archive-keyring"
 packages_ansible="ansible-core openssh-client openssl python3-yaml"
@@ -31,7 +29,7 @@ packages_image="buildah"
 packages_yaml="python3-yaml"
 packages_docker="docker.io containerd runc iptables"
 packages_kubernetes="containerd runc iptables conntrack containernetworking-plugins"
-packages_clang="clang libclang-rt-dev lld"
+packages_clang="clang-22 libclang-rt-22-dev lld-22"
 
 why_of() {
   case $1 in
@@ -45,8 +43,6 @@ why_of() {
     distance) echo "to delay packets between servers" ;;
     backup) echo "to try the hook that copies a MariaDB server" ;;
     paging) echo "to send alerts to a real Alertmanager" ;;
-    npm) echo "to fetch eslint or MySQL 5.6" ;;
-    javascript) echo "to check and test the web page's JavaScript" ;;
     browser) echo "to test the web page in a browser" ;;
     package) echo "to make Debian packages and the RPM" ;;
     root) echo "to try the packages on a bare Debian" ;;
@@ -60,8 +56,14 @@ why_of() {
 
 installed() { [ "$(dpkg-query -W -f '${db:Status-Status}' "$1" 2>/dev/null)" = installed ]; }
 
-# need GROUP...: installs what of them is missing, after saying what and why.
+# need GROUP...: installs what of them is missing, after saying what and why. The group `node` is Node.js with npm.
 need() {
+  need_packages "$@"
+  case " $* " in *' build '*) need_gcc; need_cmake ;; esac
+  case " $* " in *' node '*) need_node ;; esac
+}
+
+need_packages() {
   local group package list
   local missing=() lacking
   if ! command -v dpkg-query >/dev/null; then
@@ -69,7 +71,7 @@ need() {
     return 0
   fi
   for group in "$@"; do
-    [ "$group" != npm ] || ! command -v npm >/dev/null || continue
+    [ "$group" != node ] || continue
     lacking=()
     list=packages_$group
     for package in ${!list}; do

@@ -5,7 +5,7 @@
 # The builds that suites need beside the dev preset. They run in the background, on the processor time that earlier suites leave unused.
 # shellcheck disable=SC2154 # dev and lanes.sh set the variables
 
-lacks_clang() { [[ $1 =~ (asan|tsan|fuzz)$ ]] && ! command -v clang++ >/dev/null; }
+lacks_clang() { [[ $1 =~ (asan|tsan|fuzz)$ ]] && ! command -v clang++-22 >/dev/null; }
 
 # build_for SUITE: builds nothing for a suite that will be skipped.
 build_for() {
@@ -61,7 +61,9 @@ build_release() {
   rm -rf "$sources"
   git clone --quiet --shared --no-checkout . "$sources"
   git -C "$sources" checkout --quiet --detach "$commit"
-  (cd "$sources" && CCACHE_BASEDIR=$sources build "$preset" baton)
+  # It was written for an older compiler, and does not know where to find this one's C++ library.
+  (cd "$sources" && configure "$preset" -DBATON_WERROR=OFF -DCMAKE_BUILD_RPATH="$root/build/dev/lib" \
+    && CCACHE_BASEDIR=$sources build "$preset" baton)
   install -D "$sources/build/$preset/bin/baton" "$program"
   rm -rf "$sources"
 }

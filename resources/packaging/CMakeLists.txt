@@ -91,6 +91,23 @@ foreach(pair ${programs})
   install(FILES debian/copyright DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/${CMAKE_MATCH_2} COMPONENT ${CMAKE_MATCH_1})
 endforeach()
 
+# baton_install_cxx_library(PACKAGE DIRECTORY OPTION...): the compiler's C++ library (Toolchain.cmake), and its licence.
+function(baton_install_cxx_library package directory)
+  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/libstdc++.so.6 DESTINATION ${directory} ${ARGN})
+  install(FILES ${CMAKE_CURRENT_BINARY_DIR}/libstdc++.copyright DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/${package}/licenses ${ARGN})
+endfunction()
+if(baton_cxx_library)
+  execute_process(COMMAND ${CMAKE_STRIP} -o ${CMAKE_CURRENT_BINARY_DIR}/libstdc++.so.6 ${baton_cxx_library} COMMAND_ERROR_IS_FATAL ANY)
+  configure_file(libstdc++.copyright.in libstdc++.copyright @ONLY)
+  set_property(TARGET baton PROPERTY INSTALL_RPATH $ORIGIN/../lib/baton)
+  baton_install_cxx_library(baton lib/baton COMPONENT server)
+  baton_install_cxx_library(baton-client lib/baton-client/lib/baton ${client})
+  if(BATON_CONSOLE)
+    set_property(TARGET baton-console PROPERTY INSTALL_RPATH $ORIGIN/../lib/baton-console)
+    baton_install_cxx_library(baton-console lib/baton-console COMPONENT console)
+  endif()
+endif()
+
 set(CPACK_GENERATOR DEB)
 # The project has no mailbox; .invalid is reserved, and never becomes somebody's domain.
 set(BATON_MAINTAINER "The Baton authors <maintainers@baton.invalid>" CACHE STRING "The Debian packages' maintainer: Name <address>")

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # bundle.sh LAUNCHER PREFIX LICENCES: replaces PREFIX/bin/baton by the launcher, and puts the program with all its libraries into
-# PREFIX/lib/baton. The libraries and their licences come from this machine's Debian packages.
+# PREFIX/lib/baton. The libraries and their licences come from this machine's Debian packages, except a C++ library that is there already.
 set -euo pipefail
 umask 022
 launcher=$1 prefix=$2 licences=$3
@@ -40,11 +40,12 @@ for plugin in "$(pkg-config --variable=libdir libmariadb)"/libmariadb3/plugin/*.
 done
 printf '[Paths]\nPlugins=plugins\n' >"$lib/qt.conf"
 
-needed=$(ldd "$lib/baton.bin" "$lib"/plugins/*/*.so)
+# With Debian's directory named, another toolchain in ld.so.conf does not come first.
+needed=$(LD_LIBRARY_PATH=$lib:$qt_libraries ldd "$lib/baton.bin" "$lib"/plugins/*/*.so)
 ! grep 'not found' <<<"$needed" >&2 || exit 1
 bundle "$(awk '$1 ~ /^\/.*ld-linux/ { print $1; exit }' <<<"$needed")" "$lib/baton"
 while read -r library; do
-  bundle "$library" "$lib/${library##*/}"
+  [ "$library" -ef "$lib/${library##*/}" ] || bundle "$library" "$lib/${library##*/}"
 done < <(awk '$2 == "=>" { print $3 }' <<<"$needed" | sort -u)
 # The name service modules of an older host need these, and its own copies do not work with another C library.
 libc=$(awk '$1 == "libc.so.6" { print $3; exit }' <<<"$needed")
@@ -64,4 +65,5 @@ cp -rL /usr/share/common-licenses "$licences"
     cp "/usr/share/doc/$package/copyright" "$licences/$package.copyright"
     dpkg-query --show --showformat='${Package;-28} ${source:Package}=${source:Version}\n' "$package:$(dpkg --print-architecture)"
   done
+  [ ! -e "$licences/libstdc++.copyright" ] || printf '\n%s\n' "The C++ library is the compiler's. libstdc++.copyright says where its source is."
 } >"$licences/README"

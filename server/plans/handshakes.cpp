@@ -17,7 +17,7 @@ Duration PlanRunner::timeForHandshake(const Step &step)
     using enum StepKind;
     constexpr std::array kKinds{PointTo, Match, Fetch, Attach, StartReplication, ReattachMasterHost, ChangeSemiSync};
     const bool mayReconnect = step.kind == StopReceiver && step.text == kWholeTransactions;
-    if (!mayReconnect && std::ranges::find(kKinds, step.kind) == kKinds.end())
+    if (!mayReconnect && !std::ranges::contains(kKinds, step.kind))
         return {};
     const Duration toSource = step.other.isValid() ? m_jobs.roundTripTo(step.other) : Duration();
     return kHandshakeRoundTrips * std::max(m_jobs.roundTripTo(step.target), toSource);

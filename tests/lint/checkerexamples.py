@@ -20,7 +20,7 @@ class Checkers(unittest.TestCase):
         self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.output = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
         (self.root / "build/dev/qml_modules").mkdir(parents=True)
-        commands = [{"file": str(self.root / "a.cpp"), "command": "c++ -std=c++20 -o a.o -c a.cpp"}]
+        commands = [{"file": str(self.root / "a.cpp"), "command": "c++ -std=c++23 -o a.o -c a.cpp"}]
         self.write("build/dev/compile_commands.json", json.dumps(commands))
 
     def write(self, path, text):

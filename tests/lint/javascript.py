@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""eslint and tsc on all JavaScript. tsc is Debian's; Debian's eslint 6 cannot parse `?.`, so npm installs a locked version."""
+"""eslint and tsc on all JavaScript. npm installs locked versions of both."""
 
 import hashlib
 import pathlib
@@ -26,7 +26,7 @@ def _installed_tools() -> pathlib.Path:
     with tempfile.TemporaryDirectory(dir=target.parent) as staging:
         copy = shutil.copytree(ROOT / TOOLS, pathlib.Path(staging) / "tools")
         if problems := run_checker([find_program("npm"), "ci", "--ignore-scripts", "--no-audit", "--no-fund"], TOOLS, copy):
-            raise Unavailable(f"eslint cannot be installed: {problems[0]}")
+            raise Unavailable(f"eslint and tsc cannot be installed: {problems[0]}")
         if not target.is_dir():  # another run may have been faster
             copy.rename(target)
     return target
@@ -39,7 +39,8 @@ def eslint(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:
 
 
 def tsc(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:
-    argv = [find_program("tsc"), "--noEmit", "--allowJs", "--checkJs", "--strict", "--target", "es2022", "--moduleResolution", "node",
-            "--allowSyntheticDefaultImports", "--skipLibCheck", "--typeRoots", str(_installed_tools() / "node_modules/@types")]
+    modules = _installed_tools() / "node_modules"
+    argv = [str(modules / ".bin/tsc"), "--noEmit", "--allowJs", "--checkJs", "--strict", "--target", "es2022", "--module", "nodenext",
+            "--skipLibCheck", "--typeRoots", str(modules / "@types"), "--types", "node"]
     paths = [source.path for source in sources if source.path.endswith((".js", ".d.ts")) and not source.path.startswith(TOOLS)]
     return run_checker([*argv, *paths], "JavaScript", root)

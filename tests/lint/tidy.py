@@ -3,6 +3,7 @@
 """clang-tidy on sources and headers. A clean result is cached by the content of everything that the compiler reads."""
 
 import concurrent.futures
+import functools
 import hashlib
 import json
 import os
@@ -30,6 +31,12 @@ def _command_for(file: pathlib.Path, commands: list[dict]) -> list[str]:
     return words[:words.index("-o")] + (["-xc++", "-Wno-pragma-once-outside-header"] if file.suffix == ".h" else [])
 
 
+@functools.cache
+def _gcc_directory() -> pathlib.Path:
+    """Where Clang finds the C++ library of the GCC on the PATH. By itself, it takes the system's."""
+    return pathlib.Path(subprocess.check_output([find_program("g++"), "-print-libgcc-file-name"], text=True).strip()).parent
+
+
 def _fingerprint(path: str, command: list[str], version: str, root: pathlib.Path) -> str | None:
     """The same in every clone. None if the file does not preprocess."""
     done = subprocess.run([*command, "-M", "-MG", path], cwd=root, capture_output=True, text=True, check=False)
@@ -54,8 +61,8 @@ def _check(program: str, paths: list[str], command: list[str], root: pathlib.Pat
             unit = pathlib.Path(stubs, "UnifiedSource.cpp")  # under any other name, the analyzer skips included sources
             unit.write_text("".join(f'#include "{root / path}" // NOLINT\n' for path in paths), encoding="utf-8")
             target = [f"--header-filter=/({'|'.join(paths)})$", str(unit)]
-        return run_checker([program, "--quiet", f"--config-file={CONFIGURATION}", *target, "--", f"-I{stubs}", *command[1:]],
-                           paths[0], root)
+        return run_checker([program, "--quiet", f"--config-file={CONFIGURATION}", *target, "--", f"-I{stubs}",
+                            f"--gcc-install-dir={_gcc_directory()}", *command[1:]], paths[0], root)
 
 
 def _unity_files(root: pathlib.Path) -> dict[str, str]:
@@ -65,7 +72,7 @@ def _unity_files(root: pathlib.Path) -> dict[str, str]:
 
 
 def tidy(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:
-    program = find_program("clang-tidy")
+    program = find_program("clang-tidy-22")
     database = root / "build/dev/compile_commands.json"
     if not database.is_file():
         raise Unavailable("clang-tidy needs compile commands: run cmake --preset dev first")

@@ -82,7 +82,7 @@ class Contents(unittest.TestCase):
         for name, files in FILES.items():
             rows = [line.split() for line in _said("dpkg-deb", "--contents", str(package(name))).splitlines()]
             found = {row[5].removeprefix("."): row[0] for row in rows
-                     if not row[0].startswith("d") and not re.search("/lib/baton/|/licenses/", row[5])}
+                     if not row[0].startswith("d") and not re.search("/lib/baton(-console)?/|/licenses/", row[5])}
             self.assertEqual(found, files | (_whole_folders() if name == "baton" else {}))
             self.assertEqual({row[1] for row in rows}, {"root/root"}, name)
 

@@ -126,7 +126,8 @@ def _make_base_images(own: Node) -> None:
 
     def builder(folder: pathlib.Path) -> None:
         platform = Platform("builder", "bookworm")
-        platform.run('say() { echo "$*"; }; die() { say "$*"; exit 1; }; . resources/dev/packages.sh; need build; apt-get clean')
+        platform.run('say() { echo "$*"; }; die() { say "$*"; exit 1; }; . resources/dev/toolchain.sh; . resources/dev/packages.sh; '
+                     "need build; apt-get clean")
         platform.folder.rename(folder)
         shutil.rmtree(folder / "src")
 
@@ -154,7 +155,8 @@ def _build_baton(own: Node) -> None:
         else:
             own.output("docker tag localhost/packages localhost/builder")
     sources = shlex.quote(str(own.folder / "sources.tar"))  # the same for both builds, even if somebody edits meanwhile
-    build = f"docker build - <{sources} -f resources/container/Dockerfile --build-arg BUILD_BASE=localhost/builder"
+    build = f"docker build - <{sources} -f resources/container/Dockerfile --build-arg BUILD_BASE=localhost/builder " \
+            "--build-arg MICROMAMBA=localhost/packages"
     own.output(f"tar --exclude=./build -cf {sources} . && {build} --target build -t localhost/built && {build} -t baton")
     own.output(f"rm {sources} && docker tag baton container-baton")  # the name that Compose gives it
     own.output("docker build -t localhost/builder - && docker rmi localhost/built && docker image prune --force",

@@ -12,10 +12,13 @@ import subprocess
 import tempfile
 import unittest
 
+from lint.checkers import find_program
+
 from .containers import Container, Site
 from .root import Root, run
 from .shop import FILES
 
+CERTIFICATES = "/usr/local/share/ca-certificates"  # the build may need the host's own to reach conda-forge
 # As in Debian's slim image: no documentation, and no usrmerge, which needs all of Perl.
 # The last hook is for the essential packages, which are unpacked before dpkg runs.
 SLIM = [*(f"--dpkgopt=path-exclude=/usr/share/{name}/*" for name in ("doc", "info", "locale", "man")),
@@ -34,8 +37,12 @@ class Image:
         base = run([*buildah, "from", "scratch"]).strip()
         run([*buildah, "add", base, str(Root(folder / "base", [], "bookworm", [], SLIM).folder), "/"])
         run([*buildah, "commit", "--rm", base, "localhost/base"])
+        micromamba = run([*buildah, "from", "scratch"]).strip()
+        run([*buildah, "add", micromamba, find_program("micromamba"), "/bin/micromamba"])
+        run([*buildah, "commit", "--rm", micromamba, "localhost/micromamba"])
         ccache = run(["ccache", "--get-config", "cache_dir"]).strip()
         run([*buildah, "build", "--isolation=chroot", "--format=docker", "--pull-never", "--build-arg=BASE=localhost/base",
+             "--build-arg=MICROMAMBA=localhost/micromamba", f"--volume={CERTIFICATES}:{CERTIFICATES}:ro",
              f"--volume={ccache}:/root/.cache/ccache", "--tag=localhost/baton", f"--file={folder}/clone/resources/container/Dockerfile",
              f"{folder}/clone"])
         self.config = json.loads(run([*buildah, "inspect", "--type=image", "localhost/baton"]))["Docker"]["config"]

@@ -34,6 +34,8 @@ class Platform:
         for path in (pathlib.Path("/", name) for name in FETCHING):
             if path.exists():
                 (shutil.copytree(path, self._inside(path), dirs_exist_ok=True) if path.is_dir() else shutil.copy(path, self._inside(path)))
+        if micromamba := shutil.which("micromamba"):
+            shutil.copy(micromamba, self.folder / "usr/bin")
         self._copy_sources()
         self.run("update-ca-certificates >/dev/null")
 

@@ -33,7 +33,7 @@ void hangUp(MemoryConnection &connection)
 
 bool hasWaitingCommit(const MemoryServer &server, qint64 session)
 {
-    return std::ranges::find(server.waiting, session, &MemoryServer::Commit::session) != server.waiting.cend();
+    return std::ranges::contains(server.waiting, session, &MemoryServer::Commit::session);
 }
 
 } // namespace

@@ -264,7 +264,7 @@ Status writeWritable(const Change &change, const PendingRepair &repair)
 bool isRepairPlan(const Plan &plan)
 {
     const auto makesWritable = [](const Stage &stage) {
-        return std::ranges::find(stage.steps, StepKind::SetWriteable, &Step::kind) != stage.steps.end();
+        return std::ranges::contains(stage.steps, StepKind::SetWriteable, &Step::kind);
     };
     return plan.isChange() && plan.order.orderer != Orderer::Person && !plan.successor.isValid()
         && plan.order.command != kRebuildCommand && std::ranges::none_of(plan.stages, makesWritable);

@@ -92,7 +92,7 @@ bool mattersToModel(const Step &step, const Plan &plan)
 {
     using enum StepKind;
     constexpr std::array kIgnored{RunHooks, EndDowntime, FlushLogs, PutTag, DeleteTag, AwaitWriters};
-    return std::ranges::find(kIgnored, step.kind) == kIgnored.end() && step.text != kThatFar
+    return !std::ranges::contains(kIgnored, step.kind) && step.text != kThatFar
         && (step.kind != BeginDowntime || step.target == plan.oldMaster);
 }
 
