@@ -43,7 +43,7 @@ static int failsWithPreloads(const char *loader, const char *libraries, const ch
     if (child == 0) {
         const int nowhere = open("/dev/null", O_WRONLY);
         for (int output = STDOUT_FILENO; output <= STDERR_FILENO; ++output) {
-            if (dup2(nowhere, output) < 0)
+            if (nowhere < 0 || dup2(nowhere, output) < 0)
                 close(output);
         }
         execl(loader, loader, "--library-path", libraries, program, "--version", (char *)NULL);
@@ -80,7 +80,7 @@ int main(int argc, char **argv)
         errno = EINVAL;
         return fail(libraries, "Move Baton to a directory without ':', ';' and '$' in its path.");
     }
-    char **arguments = calloc((size_t)argc + LoaderArguments + 1, sizeof *arguments);
+    char **arguments = (char **)calloc((size_t)argc + LoaderArguments + 1, sizeof *arguments);
     if (!arguments)
         return fail(loader, "Free some memory.");
     // The program is the client if it is called orchestrator-client, so it gets the name that the launcher was called by.
@@ -95,6 +95,6 @@ int main(int argc, char **argv)
     execv(loader, arguments);
     const int status =
         fail(loader, "Keep bin and lib of the archive together; link to bin/baton instead of copying it.");
-    free(arguments);
+    free((void *)arguments);
     return status;
 }

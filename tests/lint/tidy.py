@@ -56,13 +56,13 @@ def _check(program: str, paths: list[str], command: list[str], root: pathlib.Pat
         for path in paths:
             for name in re.findall(r'#include "(\w+\.moc)"', (root / path).read_text(encoding="utf-8")):
                 pathlib.Path(stubs, name).touch()
-        target = [paths[0]]
+        target = paths[0]
         if len(paths) > 1:
             unit = pathlib.Path(stubs, "UnifiedSource.cpp")  # under any other name, the analyzer skips included sources
             unit.write_text("".join(f'#include "{root / path}" // NOLINT\n' for path in paths), encoding="utf-8")
-            target = [f"--header-filter=/({'|'.join(paths)})$", str(unit)]
-        return run_checker([program, "--quiet", f"--config-file={CONFIGURATION}", *target, "--", f"-I{stubs}",
-                            f"--gcc-install-dir={_gcc_directory()}", *command[1:]], paths[0], root)
+            target = str(unit)
+        return run_checker([program, "--quiet", f"--config-file={CONFIGURATION}", f"--header-filter=/({'|'.join(paths)})$", target,
+                            "--", f"-I{stubs}", f"--gcc-install-dir={_gcc_directory()}", *command[1:]], paths[0], root)
 
 
 def _unity_files(root: pathlib.Path) -> dict[str, str]:

@@ -142,6 +142,7 @@ std::function<void()> MemoryClient::canceller() const
         if (lives.expired())
             return;
         const std::lock_guard lock(fleet.m_mutex);
+        // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): the connection must outlive lost()
         if (const std::shared_ptr<MemoryConnection> connection = *slot) {
             connection->isClosed = true;
             if (const auto lost = std::exchange(connection->lost, {}))

@@ -26,6 +26,8 @@ public:
     {
         QDir::setCurrent(m_directory.path());
         const int nothing = ::open("/dev/null", O_RDONLY | O_CLOEXEC);
+        if (nothing < 0)
+            qFatal("cannot open /dev/null");
         ::dup2(nothing, STDIN_FILENO);
         ::close(nothing);
         for (const int number : {SIGINT, SIGTERM, SIGHUP, SIGPIPE})

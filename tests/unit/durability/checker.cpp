@@ -102,7 +102,7 @@ private:
     {
         State state;
         World &world = state.world;
-        world.count = std::uint8_t(m_bounds.servers);
+        world.count = Index(m_bounds.servers);
         world.keepsRelayLogs = m_bounds.keepsRelayLogs;
         world.servers[0].isWritable = true;
         for (int replica = 1; replica < world.count; ++replica) {

@@ -66,7 +66,7 @@ struct Statement {
 struct World {
     std::array<ModelServer, kMaxServers> servers{};
     std::array<Index, kMaxWrites> origins{kNobody, kNobody, kNobody}; ///< where each write was sent
-    std::uint8_t count = 0;
+    Index count = 0;
     Mask acknowledged = 0;       ///< the writes that a client saw committed
     Mask side = 0;               ///< these servers cannot reach the others
     Mask cutOff = 0;             ///< the leader cannot reach these

@@ -132,7 +132,7 @@ private:
     }
     void killMaster()
     {
-        const int cluster = int(m_random.bounded(kClusters));
+        const int cluster = m_random.bounded(kClusters);
         const QString writer = writerOf(cluster);
         if (writer.isEmpty() || m_hit.contains(cluster))
             return;
