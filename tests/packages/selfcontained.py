@@ -84,6 +84,7 @@ class SelfContained(unittest.TestCase):
     def test_the_licences_of_the_libraries_are_included(self):
         licences = self.top / "share/doc/baton/licenses"
         listed = [line.split()[0] for line in (licences / "README").read_text(encoding="utf-8").splitlines() if "=" in line]
+        listed += [] if "libstdc++6" in listed else ["libstdc++"]  # Debian's C++ library, or else the compiler's
         self.assertEqual(sorted(listed), sorted(path.stem for path in licences.glob("*.copyright")))
         self.assertLessEqual({"libc6", "libmariadb3", "libqt6core6", "libraft-dev", "libssl3"}, {one.removesuffix("t64") for one in listed})
         self.assertIn("LGPL-3", os.listdir(licences / "common-licenses"))
