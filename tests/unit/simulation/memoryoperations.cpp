@@ -452,11 +452,12 @@ QString MemoryLife::review(const QString & /*server*/, const QString & /*other*/
     AckScope all;
     all.all = true;
     (void)marking().acknowledge(kOperator, all, u"seen"_s);
-    const QString before = picture();
+    const auto state = [this] { return std::pair(picture(), m_world.servers.state(m_lastMaster).awaitsReplicas()); };
+    const auto before = state();
     const qsizetype hooks = m_site.hookRuns.size();
     const bool isQuiet = jobsIn(JobState::Scheduled).isEmpty() && m_site.runningHooks.isEmpty();
     VirtualTime::pass(30s);
-    if (isQuiet && m_drained.isEmpty() && picture() == before && m_site.hookRuns.size() == hooks) {
+    if (isQuiet && m_drained.isEmpty() && state() == before && m_site.hookRuns.size() == hooks) {
         const Seen seen = look();
         m_rules.violations << staleAlerts(seen) << wrongReaders(seen);
     }
