@@ -129,8 +129,13 @@ Execution PlanRunner::finish(const UnfinishedPlan &left)
     int first = 0;
     while (first < left.plan.stages.size() && !left.plan.stages.at(first).pointOfNoReturn)
         ++first;
+    const bool isPromoted = std::ranges::any_of(left.steps, [](const StepRecord &one) {
+        return one.state == StepState::Done && one.step.kind == StepKind::SetWriteable;
+    });
     for (const StepRecord &record : left.steps) {
-        if (record.state == StepState::Done && stageOf(left.plan, record) >= first)
+        // settleEarlyAttach() may have undone it while the backend could not record that.
+        const bool mayBeUndone = !isPromoted && attachesBeforePromotion(record.step);
+        if (record.state == StepState::Done && stageOf(left.plan, record) >= first && !mayBeUndone)
             m_alreadyDone.insert(record.step.id);
         // The former process may have ended before applications were told.
         if (record.state == StepState::Done && replacedBy(record.step).isValid())
