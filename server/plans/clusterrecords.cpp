@@ -105,8 +105,11 @@ Status ClusterRecordWriter::changeMaster(const RecordUpdate &update, const Fleet
     }
     for (const InstanceKey &key : isAdoption ? QList{master} : update.after->members.keys())
         marks << decision::endDowntime(originator, now, key, kLostInRecovery.toString());
+    // It still has its former names if the plan that was to replace it has not ended, or if this is a second attempt.
+    const ClusterPtr tree = fleet.clusterOf(master);
+    const QStringList kept = tree && tree->name == master.toString() ? tree->formerNames : QStringList();
     if (!formerly.isEmpty())
-        marks << decision::renameCluster(originator, now, master.toString(), {formerly, {}, {}, {}});
+        marks << decision::renameCluster(originator, now, master.toString(), {formerly, kept, {}, {}});
     for (const Decision &mark : std::as_const(marks))
         BATON_CHECK(statusOf(decisions.submit(mark)));
     if (isAdoption && old == master) // the plan has passed the policy on
