@@ -140,6 +140,7 @@ private:
     void helpAfter(Duration time);
     void settleMaster();
     void closeWritableReplicas();
+    void openMasterBehindReplica();
     bool isRefusedWith(QStringView words) const;
     void recoverByHand();
     QStringList staleAlerts(const Seen &seen) const;

@@ -122,6 +122,22 @@ QString MemoryLife::lift(const QString & /*server*/, const QString & /*other*/)
     return {};
 }
 
+/// A master that was copied anew lacks its former errant transactions. If a replica has them, only a person makes it writable again.
+void MemoryLife::openMasterBehindReplica()
+{
+    const Seen seen = look();
+    if (!seen.writers.isEmpty() || !seen.servers.contains(m_lastMaster))
+        return;
+    // After a switchover whose promotion has failed, the last writer replicates from the master.
+    const QString source = seen.servers.at(m_lastMaster).link.source.host;
+    const QString master = seen.servers.contains(source) ? source : m_lastMaster;
+    const auto hasMore = [&](const auto &one) {
+        return !one.second.executed.subtracted(seen.servers.at(master).executed).isEmpty();
+    };
+    if (std::ranges::any_of(seen.servers, hasMore))
+        (void)change(u"set-writeable"_s, master);
+}
+
 /// Called again and again while something has been wrong for this long. At first the operator only watches that Baton keeps still.
 void MemoryLife::helpAfter(Duration time)
 {
@@ -142,14 +158,8 @@ void MemoryLife::helpAfter(Duration time)
         recoverByHand();
     if (time >= 40s && look().writers.isEmpty() && isRefusedWith(u"may have been promoted since"))
         (void)change(u"set-writeable"_s, m_lastMaster);
-    // A master that was copied anew lacks its former errant transactions. If a replica has them, only a person makes it writable again.
-    const auto hasMore = [this](const auto &one) {
-        return !one.second.executed.subtracted(m_world.servers.state(m_lastMaster).executed).isEmpty();
-    };
-    if ((hasPolicy() || isRefusedWith(u"has lost transactions that it had sent")) && time >= 40s
-        && look().writers.isEmpty() && look().servers.contains(m_lastMaster)
-        && std::ranges::any_of(look().servers, hasMore))
-        (void)change(u"set-writeable"_s, m_lastMaster);
+    if ((hasPolicy() || isRefusedWith(u"has lost transactions that it had sent")) && time >= 40s)
+        openMasterBehindReplica();
     if (time < 12s || m_service->isBackendAway() || !hasBlockers())
         return;
     if (time >= 20s) {
