@@ -76,8 +76,10 @@ class UsedUpConnections(Crowded):
 
     def test_a_baton_that_starts_meanwhile_probes_through_the_reserved_connection(self):
         master = self.sb.master
+        session = self.enterContext(contextlib.ExitStack())
+        ordinary = session.enter_context(servers.root_session(master))  # before the clients can use up the connections
         with self.crowd(master) as commits:
-            with servers.root_session(master) as ordinary:
+            with session:
                 self.baton.kill9()
                 self.sb.fault("n2", "kill9")
                 process.wait_until(lambda: sum(one["User"] == "app" and bool(one["Info"]) for one in ordinary("SHOW PROCESSLIST")) >= 149,

@@ -168,7 +168,7 @@ class AdviceWithoutBackend(Kept, WithVerbs):
 
     def test_nothing_is_promised_or_changed_until_it_is_restored(self):
         self.keeper.fault("kill9")
-        self.await_output("does not replace it.\nProblem: .*without its backend.*\n\\Z", "status", "shop")
+        self.await_output("does not replace it.\nThe master shares the host .*\nProblem: .*without its backend.*\n\\Z", "status", "shop")
         self.assertIn("backend", self.verb(None, "switchover", "shop", "--yes"))
         self.assertTrue(servers.writeable(self.sb.master))
         self.sb.fault("n1", "kill9")
