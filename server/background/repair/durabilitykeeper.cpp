@@ -484,6 +484,8 @@ Status DurabilityKeeper::carryOut(Round &round, const DurabilityStep &step, cons
         });
     else if (step.action == Restore)
         done = restore(round, cluster);
+    if (step.action == DisableReplica && done.ok() && isAcknowledging(*cluster.find(step.replica)))
+        awaitFewerClients(round.jobs, round.master, cluster.find(round.master)->instance.semiSync.clients);
     if (step.action == GoAlone && done.ok()) {
         const std::lock_guard lock(m_mutex);
         Mono &until = m_histories[round.master].aloneUntil;

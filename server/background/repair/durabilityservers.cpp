@@ -72,4 +72,15 @@ bool awaitRelayLogElsewhere(ServerJobs &jobs, FleetSnapshot fleet, const Instanc
     return false;
 }
 
+void awaitFewerClients(ServerJobs &jobs, const InstanceKey &master, int clients)
+{
+    const auto hasFewer = [clients](ServerJob &job) -> Result<bool> {
+        BATON_CHECK(job.look());
+        return job.instance.semiSync.clients < clients;
+    };
+    const Deadline deadline{jobs.clock().now() + 1s};
+    while (!jobs.with<bool>(master, 1s, hasFewer).valueOr(true) && !deadline.passed(jobs.clock().now()))
+        std::this_thread::sleep_for(20ms);
+}
+
 } // namespace baton

@@ -23,6 +23,10 @@ bool hasLeftoverRecord(const Server &server);
 bool awaitRelayLogElsewhere(ServerJobs &jobs, FleetSnapshot fleet, const InstanceKey &master,
                             const InstanceKey &replica);
 
+/// Waits for up to a second until the master has fewer than `clients` semi-sync clients. MySQL counts a replica's former connection
+/// until the new one asks for the binary log. If the replica no longer acknowledges, that would look like an unknown client.
+void awaitFewerClients(ServerJobs &jobs, const InstanceKey &master, int clients);
+
 /// confirmedEntry() of those that respond.
 QHash<InstanceKey, AckReplica> runsOf(const QList<ServerPtr> &replicas);
 /// Whether one of them has semi-sync enabled, and `runs` lacks its present run.
