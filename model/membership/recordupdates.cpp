@@ -272,9 +272,13 @@ private:
         if (!root->observation.valid() || !isOutlived(*root) || root->instance.belongsToGroup())
             return false;
         const bool hasReplicas = tree.servers.size() > 1;
-        // A member that has missed a failover may still name it as its source.
+        // A member may still name it as its source, because it has missed a failover, or because its source was reinstalled.
+        const auto belongsToRoot = [&](const ServerPtr &one) {
+            return replicates(one)
+                && (hasChosenAlias(tree) || !m_record.members.contains(one->key()) || !isOfCluster(*one));
+        };
         if (identify(m_record, *root) == Identity::Stranger)
-            return std::ranges::any_of(tree.replicasOf(root->key()), replicates);
+            return std::ranges::any_of(tree.replicasOf(root->key()), belongsToRoot);
         return !isLostInRecovery(root->marks)
             && ((hasChosenAlias(tree) && tree.alias != m_tree->alias) || (hasReplicas && isLedByWriter(tree)));
     }

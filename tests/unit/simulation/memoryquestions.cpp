@@ -328,7 +328,7 @@ bool MemoryLife::mayStandAside(QString host, const Seen &seen) const
         // A switchover cannot attach the old master to a new one that has just failed.
         const bool isOutside =
             m_outside.contains(host) || host == m_rules.promotedBySql || (host == m_lastMaster && m_hasLastingFault);
-        if ((m_stopped.contains(host) && seen.servers.contains(host))
+        if ((m_stopped.contains(host) && seen.servers.contains(host)) || m_rules.strangers.contains(host)
             || ((!m_policy.rejoinOldMaster || m_leftBehind.contains(host)) && isOutside))
             return true;
         if (!seen.servers.contains(host))
