@@ -30,6 +30,15 @@ static bool hasOpenPromotion(const RecordUpdates &updates, const QList<Plan> &op
     });
 }
 
+/// If the record followed such a plan, its rollback would look as if a person had switched semi-sync off.
+static bool followsOpenSemiSyncChange(const RecordUpdate &update, const QList<Plan> &open)
+{
+    return update.before && update.after && update.before->semiSync != update.after->semiSync
+        && std::ranges::any_of(open, [&update](const Plan &plan) {
+               return plan.order.server == update.after->master && plan.order.command == u"enable-semi-sync-master";
+           });
+}
+
 /// A plan that was made just before the record may have done that.
 static bool showsPromotion(const RecordUpdates &updates)
 {
@@ -119,7 +128,7 @@ Status ClusterKeeper::storeAll(const QList<RecordUpdates> &all, const FleetSnaps
             listed = keys;
         }
         // The watch has yet to take in a server that the backend still lists.
-        if (hasOpenPromotion(updates, open)
+        if (hasOpenPromotion(updates, open) || followsOpenSemiSyncChange(first, open)
             || std::ranges::any_of(unknown, [&listed](const InstanceKey &key) { return listed->contains(key); }))
             continue;
         if (first.kind != RecordUpdate::Kind::Members)
