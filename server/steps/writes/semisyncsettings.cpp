@@ -5,6 +5,8 @@
 #include "server/mysql/dialect.h"
 #include "server/steps/sessions/clientsessions.h"
 
+#include <thread>
+
 namespace baton {
 
 using namespace Qt::StringLiterals;
@@ -48,6 +50,22 @@ Status setSemiSync(ServerJob &job, const SemiSyncSettings &wanted)
     return statements.isEmpty() ? Status(Done{}) : job.link.execute(statements.join(u"; "));
 }
 
+/// On MySQL, a killed dump thread can last until its next heartbeat. Its replica has reconnected by then, and is counted twice.
+static Status awaitEnded(ServerJob &job, const QList<ServerSession> &killed)
+{
+    constexpr int kTries = 30;
+    const auto wasKilled = [&killed](const ServerSession &one) {
+        return std::ranges::contains(killed, one.id, &ServerSession::id);
+    };
+    for (int tried = 0; tried < kTries; ++tried) {
+        BATON_TRY(sessions, sessionsOf(job.link));
+        if (std::ranges::none_of(sessions.list, wasKilled))
+            break;
+        std::this_thread::sleep_for(50ms);
+    }
+    return Done{};
+}
+
 Result<QSet<quint32>> connectedReplicas(ServerJob &job)
 {
     const Answer answer = job.link.ask(QString::fromLatin1(dialectFor(job.instance.version).replicaHosts));
@@ -79,11 +97,10 @@ Status endDumpThreads(ServerJob &job, const InstanceKey &key, const ServerPtr &r
     const bool isRecognised = std::ranges::any_of(threads, isOwn);
     // Any other program may read the binary log too. Only a known replica has a known account.
     const bool mayGuess = !isRecognised && replica && !users.isEmpty();
-    for (const ServerSession &thread : std::as_const(threads)) {
-        if (mayGuess ? !isOfOther(thread) : isOwn(thread))
-            BATON_CHECK(killSession(job.link, thread.id));
-    }
-    return Done{};
+    threads.removeIf([&](const ServerSession &one) { return mayGuess ? isOfOther(one) : !isOwn(one); });
+    for (const ServerSession &thread : std::as_const(threads))
+        BATON_CHECK(killSession(job.link, thread.id));
+    return threads.size() > 1 ? awaitEnded(job, threads) : Done{};
 }
 
 } // namespace baton
