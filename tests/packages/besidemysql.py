@@ -3,11 +3,13 @@
 """The packages and ./dev on a bare Debian with a database server: empty look-alikes of MySQL's packages, or Debian's MariaDB."""
 
 import pathlib
+import platform
 import shutil
 import tempfile
 import unittest
 
 from sandbox import SandboxError
+from sandbox.fetch_debian import debian_mirror
 
 from .installing import CONFIG, OPTIONS
 from .platforms import REPOSITORY
@@ -23,7 +25,10 @@ class BesideMySql(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="baton-root-")))
-        cls.root = Root(cls.folder / "debian", [], options=["--skip=cleanup/apt/lists"])
+        # Debian 12 has Clang 22 only among its security updates.
+        security = f"deb {debian_mirror().rstrip('/')}-security {platform.freedesktop_os_release()['VERSION_CODENAME']}-security main"
+        cls.root = Root(cls.folder / "debian", [],
+                        options=["--skip=cleanup/apt/lists", f'--setup-hook=echo {security} >>"$1/etc/apt/sources.list"'])
         for package in OPTIONS.folder.glob("*.deb"):
             shutil.copy(package, cls.root.path("/srv"))
         shutil.copytree(REPOSITORY / "resources/dev", cls.root.path("/src/resources/dev"))
