@@ -16,6 +16,8 @@ namespace baton::test {
 /// Lets the socket accept connections at a free port of 127.0.0.1, which it returns.
 inline int listenAnywhere(int socket)
 {
+    if (socket < 0)
+        qFatal("cannot create a socket");
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
