@@ -21,7 +21,7 @@ bin_of() { printf '%s\n' "$root/build/$1/bin"; }
 configure() {
   if [ -e "build/$1/build.ninja" ] && grep -q '^CMAKE_CXX_COMPILER_LAUNCHER:.*=ccache$' "build/$1/CMakeCache.txt"; then return 0; fi
   say "configuring build/$1"
-  cmake --preset "$1" --no-warn-unused-cli -DBATON_PYTHON="$python" -DCMAKE_{C,CXX}_COMPILER_LAUNCHER=ccache "${@:2}" >&2
+  cmake --preset "$1" -Wno-unused-cli -DBATON_PYTHON="$python" -DCMAKE_{C,CXX}_COMPILER_LAUNCHER=ccache "${@:2}" >&2
 }
 
 # build PRESET [TARGET...]: everything, or only the targets. What the compiler says goes to standard error. Two builds in one folder
