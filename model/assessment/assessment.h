@@ -9,6 +9,7 @@
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QMap>
+#include <QSet>
 #include <QStringList>
 #include <functional>
 #include <optional>
@@ -44,6 +45,7 @@ struct ClusterProblem {
     std::optional<AdvisedCommand> riskyCommand{}; ///< the second choice
     Wording price{};                              ///< of the second choice, or why there is none yet
     QList<Wording> consequences{};                ///< these need no step of their own
+    bool isTolerated = false;                     ///< a downtime or the configuration allows it, so it pages nobody
     bool operator==(const ClusterProblem &) const = default;
 };
 
@@ -60,6 +62,11 @@ struct Assessment {
     QList<Detached> detached{};
     /// The servers that a plan is changing, and how long that plan may take in all. No alert is sent about them meanwhile.
     QMap<InstanceKey, Duration> inPlans{};
+    InstanceKey master{};
+    /// The problems that are listed only as consequences of others.
+    QList<ClusterProblem> effects{};
+    /// The servers that may have further problems, which a graver one hides. Their alerts are not resolved meanwhile.
+    QSet<InstanceKey> hidden{};
 
     bool operator==(const Assessment &) const = default;
     ClusterState state() const { return problems.isEmpty() ? ClusterState::Ok : problems.first().severity; }
