@@ -131,6 +131,7 @@ baton_add_library(baton_model
     planning/failover/logservers.cpp
     planning/mixedlinks.cpp
     planning/switchover/heldtraffic.cpp
+    planning/switchover/hooksnotundone.cpp
     planning/switchover/masterswitch.cpp
     planning/switchover/switchcandidates.cpp
     planning/failover/orderedrecovery.cpp

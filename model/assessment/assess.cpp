@@ -88,6 +88,8 @@ static QList<ClusterProblem> recordedProblems(const Cluster &cluster, const Open
             add(u"lost-transactions", transactionsText(recovery.lostTransactions), u"recover-rows");
         for (const QString &hook : recovery.failedHooks)
             add(u"hook-failed", hook, u"replace-hook");
+        if (!recovery.hooksNotUndone.isEmpty())
+            add(u"hooks-not-undone", recovery.hooksNotUndone.join(u", "), u"undo-hooks");
     }
     for (const auto &[id, line] : history.pausedJobs.asKeyValueRange()) {
         const AdvisedCommand resume{u"resume-job"_s, {}, {}, {{u"job"_s, QString::number(id)}}};

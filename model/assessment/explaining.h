@@ -66,12 +66,13 @@ struct Explanation {
     QList<ClusterProblem> drainProblems{}; ///< only for the cluster as a whole
 };
 
-/// What went wrong in a recovery that has succeeded.
+/// What went wrong in a recovery that has succeeded, or in a switchover that was rolled back.
 struct UnacknowledgedRecovery {
     InstanceKey failed, successor;
     QString clusterAlias;
     qint64 lostTransactions = 0;
     QStringList failedHooks{};
+    QStringList hooksNotUndone{}; ///< the names of their lists; `successor` is then the master that has stayed
 };
 
 /// A plan that some process has begun, and not ended.

@@ -83,6 +83,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"wrong-route", u"%1"},
     {u"lost-transactions", u"The failover from %1 has lost at least %2, and nobody has acknowledged it."},
     {u"hook-failed", u"%2, in the recovery of %1."},
+    {u"hooks-not-undone", u"The switchover from %1 was rolled back, but not its hooks in %2."},
     {u"job-failed", u"%1"},
     {u"job-paused", u"%1"},
     {u"record-unreadable", u"Baton cannot tell whether there are losses, failed hooks or paused jobs: %1"},
@@ -182,6 +183,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"rejoin-somewhere", u"If it has left a cluster, keep it read-only, and use `baton rejoin %1 --to MASTER`."},
     {u"recover-rows", u"Recover the rows that you need, then acknowledge the failover."},
     {u"replace-hook", u"Baton does not run it again. Do by hand what is still needed for today's master, then acknowledge the recovery."},
+    {u"undo-hooks", u"They may have cut applications off from the master. Undo by hand what they have changed, then acknowledge the switchover."},
     // Drains
     {u"drain-not-safe", u"It is not safe to switch off %1, although a drain was ordered."},
     {u"undrain-blocked", u"%1 is undrained, but not back in service."},

@@ -5,6 +5,7 @@
 #include "model/planning/changes/changetext.h"
 #include "model/planning/repair/leftovers.h"
 #include "model/planning/singlemaster.h"
+#include "model/planning/switchover/hooksnotundone.h"
 #include "server/core/log.h"
 #include "server/plans/planrunner.h"
 #include "server/plans/repairrecords.h"
@@ -62,6 +63,9 @@ static QString undoLine(const Step &step, const QString &outcome)
 void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
 {
     const StepState was = record.state;
+    if (const QString hooks = hooksNotUndoneError(record, m_result.reason);
+        m_result.plan.isSwitch() && !hooks.isEmpty())
+        m_result.errors.append(hooks);
     // An interrupted step changed nothing if it was on Baton's own records, or if its server was not reached.
     if (was == StepState::Started && (!isServerStep(record.step.kind) || record.prior.isEmpty())) {
         record.state = StepState::Skipped;

@@ -5,6 +5,7 @@
 #include "model/jobs/job.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/failover/deadmaster.h"
+#include "model/planning/switchover/hooksnotundone.h"
 #include "server/config/settings.h"
 #include "server/core/childprocess.h"
 
@@ -252,6 +253,8 @@ Status HookRunner::run(const QString &list, const HookFacts &facts, bool failing
         if (!done.ok() && failing) {
             Error error = done.error().within(list);
             error.message += QStringLiteral(" (hook %1)").arg(number);
+            if (number == 1 && error.code == ErrorCode::Refused)
+                error.reason = {kFirstHookRefused.toString(), {list}};
             return error;
         }
     }

@@ -4,6 +4,7 @@
 
 #include "model/gtid/divergence.h"
 #include "model/gtid/transactions.h"
+#include "model/planning/plan/planwriter.h"
 #include "model/planning/switchover/heldtraffic.h"
 #include "server/steps/sessions/clientsessions.h"
 #include "server/steps/writes/handover.h"
@@ -16,16 +17,38 @@ namespace {
 
 constexpr Duration kOneLook = 1s;
 
-Step lastCatchUp(const Plan &plan)
+std::optional<Step> lastStepWith(const Plan &plan, const std::function<bool(const Step &)> &matches)
 {
-    Step last;
+    std::optional<Step> last;
     for (const Stage &stage : plan.stages) {
         for (const Step &step : stage.steps) {
-            if (step.kind == StepKind::Align && step.target == plan.successor && step.other == plan.oldMaster)
+            if (matches(step))
                 last = step;
         }
     }
     return last;
+}
+
+Step lastCatchUp(const Plan &plan)
+{
+    const auto catchesUp = [&plan](const Step &step) {
+        return step.kind == StepKind::Align && step.target == plan.successor && step.other == plan.oldMaster;
+    };
+    return lastStepWith(plan, catchesUp).value_or(Step());
+}
+
+bool isHookBeforeOutage(const Step &step)
+{
+    return step.hooks == u"PreGracefulTakeoverProcesses" || step.hooks == u"OnFailureDetectionProcesses";
+}
+
+/// Once hooks have prepared for the switchover, a refusal can leave applications without a master, which is worse than a killed session.
+/// An operator who wants a rollback instead says so with HoldTrafficTimeoutAction.
+bool mayKillAfterHooks(const Plan &plan)
+{
+    return lastStepWith(plan, [](const Step &one) { return one.hooks == u"PreGracefulTakeoverProcesses"; })
+        && !lastStepWith(
+               plan, [](const Step &one) { return one.kind == StepKind::HoldTraffic && one.text != kKillsSessions; });
 }
 
 ServerPtr asServer(const Instance &instance)
@@ -62,7 +85,7 @@ PlannedSwitch::PlannedSwitch(const TakeoverRecord &record, const Plan &plan, Ser
     , m_master(record.recovery().oldMaster)
     , m_successor(plan.successor)
     , m_isMasterLost(std::move(isMasterLost))
-    , m_catchUp(lastCatchUp(plan))
+    , m_plan(plan)
     , m_told(record.recovery(), record.finding(), hooks, decisions, clock,
              {{}, {}, {}, {}, {}, std::move(promoted), std::move(isEnding)}, record.command())
 {
@@ -136,15 +159,56 @@ Status PlannedSwitch::checkMaster()
                  QStringLiteral("%1 accepts writes again since PreFailoverProcesses ran").arg(m_master.toString()), 0};
 }
 
+/// For a step that only waits, and so needs no record.
+Status PlannedSwitch::runAgain(const Step &step)
+{
+    return runStep(m_jobs, step, {Policy(), [](const QJsonObject &) { return Status(Done{}); }}).status;
+}
+
+/// The plan has checked the master before its hooks, and clients have gone on since.
+Status PlannedSwitch::objectionTo(const Step &step)
+{
+    const std::optional<Step> hooks = lastStepWith(m_plan, isHookBeforeOutage);
+    const std::optional<Step> wait =
+        lastStepWith(m_plan, [](const Step &one) { return one.kind == StepKind::AwaitWriters; });
+    if (!hooks || !wait || step.id != hooks->id)
+        return Done{};
+    Status free = runAgain(*wait);
+    if (!free.ok() && free.error().reason.code == u"blocked-by-session" && mayKillAfterHooks(m_plan)
+        && endSessionsInTheWay())
+        free = runAgain(*wait);
+    BATON_CHECK(free);
+    Step catchUp = lastCatchUp(m_plan);
+    catchUp.text = kThatFar;
+    return runAgain(catchUp);
+}
+
+/// Returns whether it has ended any.
+bool PlannedSwitch::endSessionsInTheWay()
+{
+    const auto end = [](ServerJob &job) -> Result<QStringList> {
+        BATON_TRY(writers, writersInTheWay(job.link, job.instance.version));
+        for (const qint64 id : std::as_const(writers.killable))
+            BATON_CHECK(endClientSession(job.link, id));
+        return writers.killable.isEmpty() ? QStringList() : writers.texts;
+    };
+    const QStringList ended = m_jobs.with<QStringList>(m_master, kChangeBudget, end).valueOr({});
+    if (ended.isEmpty())
+        return false;
+    m_remarks << QStringLiteral("Baton ended work on %1 that had begun while the hooks ran: %2")
+                     .arg(m_master.toString(), nameSessions(ended));
+    note(m_remarks.last());
+    return true;
+}
+
 /// Lets the successor catch up once more: accounts that ignore read_only could write while hooks ran, and a hook may use one.
 Status PlannedSwitch::catchUpAgain()
 {
     constexpr Duration kHold = 2s;
     const Status held = m_jobs.with<Done>(m_master, kHold, [](ServerJob &job) { return holdWriters(job); });
-    const StepOptions options{Policy(), [](const QJsonObject &) { return Status(Done{}); }};
-    Step catchUp = m_catchUp;
+    Step catchUp = lastCatchUp(m_plan);
     catchUp.budget = std::min(catchUp.budget, timeLeft().value_or(catchUp.budget));
-    const Status caughtUp = held.ok() ? runStep(m_jobs, catchUp, options).status : held;
+    const Status caughtUp = held.ok() ? runAgain(catchUp) : held;
     return caughtUp.ok() || !masterWrites().ok() ? Status(Done{}) : caughtUp;
 }
 

@@ -26,6 +26,8 @@ public:
     void reached(const Execution &soFar) override { m_told.reached(soFar); }
     void promotedAt(const Coordinates &binlog) override;
     Status runHooks(const Step &step) override;
+    /// After the last hooks that run while clients still write: an error if their work is in the way, and cannot be ended.
+    Status objectionTo(const Step &step) override;
     StepOutcome holdTraffic(const Step &step) override;
     StepOutcome releaseTraffic(const InstanceKey &master) override;
     std::optional<Duration> timeLeft() const override { return m_hold ? m_hold->timeLeft() : std::nullopt; }
@@ -45,6 +47,8 @@ private:
     QStringList m_remarks;
     /// Whether the old master takes writes; an error when it does not answer.
     Result<bool> masterWrites();
+    Status runAgain(const Step &step);
+    bool endSessionsInTheWay();
     Status catchUpAgain();
     Status checkMaster();
     void endWritersOfMaster();
@@ -53,7 +57,7 @@ private:
     const Clock &m_clock;
     const InstanceKey m_master, m_successor;
     const std::function<bool()> m_isMasterLost;
-    const Step m_catchUp;   ///< the plan's last step in which the successor catches up
+    const Plan m_plan;
     ServerPtr m_handedOver; ///< the old master's state when the new one took over; null where not needed
     RecoveryDelegate m_told;
     std::atomic<bool> m_hooked{false}; ///< PreFailoverProcesses ran while the old master was read-only

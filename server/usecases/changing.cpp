@@ -10,6 +10,7 @@
 #include "model/planning/repair/repairplan.h"
 #include "model/planning/singlemaster.h"
 #include "model/planning/switchover/heldtraffic.h"
+#include "model/planning/switchover/hooksnotundone.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/readonlyrights.h"
@@ -36,7 +37,11 @@ QString failureText(const QStringList &errors, bool undone)
     const QString why = errors.isEmpty()
         ? QStringLiteral("it was interrupted; the log of the leader shows what is left to do")
         : errors.join(QStringLiteral("; "));
-    return why + (undone ? QStringLiteral(". Everything was rolled back") : QString());
+    if (!undone)
+        return why;
+    return why
+        + (hooksNotUndoneIn(errors).isEmpty() ? QStringLiteral(". Everything was rolled back")
+                                              : QStringLiteral(". Everything else was rolled back"));
 }
 
 /// A rollback does not stop the threads again, which go on trying to connect.

@@ -119,7 +119,16 @@ void writePreparation(PlanWriter &stages, const Handover &h)
         .step(StepKind::FlushLogs, successor,
               QStringLiteral("Its replicas find their position sooner in a new binary log."), OnFailure::Continue)
         .text = durabilityOf(*h.master) ? kUnlessJustStarted : QString();
+    writeCatchingUp(stages, h);
     if (!h.forced) {
+        stages.stage(QStringLiteral("Wait for open transactions"));
+        constexpr Duration kPatience = 10s;
+        stages.step(StepKind::AwaitWriters, h.master->key(),
+                    QStringLiteral("Long transactions and DDL statements would be interrupted."), OnFailure::Abort,
+                    kPatience);
+        // The successor may need as long for that work as the master did.
+        writeCatchingUp(stages, h);
+        // Hooks come after all checks, because Baton cannot undo them. They may take the master out of a proxy.
         stages.stage(QStringLiteral("Hooks before the switchover"));
         stages.hooks(QStringLiteral("PreGracefulTakeoverProcesses"), QStringLiteral("Hooks may refuse the switchover."),
                      OnFailure::Abort);
@@ -127,16 +136,6 @@ void writePreparation(PlanWriter &stages, const Handover &h)
     stages.stage(QStringLiteral("Hooks before the switchover"));
     stages.hooks(QStringLiteral("OnFailureDetectionProcesses"), QStringLiteral("The master is going to change."),
                  OnFailure::Continue);
-    writeCatchingUp(stages, h);
-    if (h.forced)
-        return;
-    stages.stage(QStringLiteral("Wait for open transactions"));
-    constexpr Duration kPatience = 10s;
-    stages.step(StepKind::AwaitWriters, h.master->key(),
-                QStringLiteral("Long transactions and DDL statements would be interrupted."), OnFailure::Abort,
-                kPatience);
-    // The successor may need as long for that work as the master did.
-    writeCatchingUp(stages, h);
 }
 
 /// How many replicas acknowledge the successor's commits, by the topology as it is planned so far.

@@ -3,6 +3,8 @@
 
 #include "server/store/decisions/decisionhandlers.h"
 
+#include "model/planning/switchover/hooksnotundone.h"
+#include "server/store/recoveries/hookacknowledgement.h"
 #include "server/store/recoveries/recoverycodec.h"
 #include "server/store/tables/instancecolumns.h"
 
@@ -70,7 +72,8 @@ Result<Outcome> applyResolveRecovery(Database &database, const Decision &decisio
     if (const QString comment = decision.body[u"acknowledgement"].toString(); !comment.isEmpty()) {
         AckScope scope;
         scope.uid = recovery.uid;
-        BATON_CHECK(recoveries.acknowledge(scope, decision.originator, comment, decision.at));
+        const QString by = hooksNotUndoneIn(recovery.errors).isEmpty() ? decision.originator : kNobodyYet.toString();
+        BATON_CHECK(recoveries.acknowledge(scope, by, comment, decision.at));
     }
     if (decision.body.contains(u"plan")) {
         BATON_TRY(state, parsePlanState(decision.body[u"plan"].toString()));
@@ -91,7 +94,8 @@ Result<Outcome> applyAckRecovery(Database &database, const Decision &decision)
     BATON_TRY(count,
               RecoveryTable(database).acknowledge(scope, decision.originator, decision.body[u"comment"].toString(),
                                                   decision.at));
-    return applied({{QStringLiteral("acknowledged"), count}});
+    BATON_TRY(switchovers, acknowledgeHooksNotUndone(database, scope, decision.originator, decision.at));
+    return applied({{QStringLiteral("acknowledged"), count + switchovers}});
 }
 
 namespace decision {

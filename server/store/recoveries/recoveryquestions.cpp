@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/recoveries/recoveryquestions.h"
 
+#include "model/planning/switchover/hooksnotundone.h"
 #include "server/store/recoveries/recoverycodec.h"
 #include "server/store/tables/instancecolumns.h"
 
@@ -81,10 +82,9 @@ Result<QList<Recovery>> RecoveryQuestions::ofMastersSince(Wall since)
 Result<QList<Recovery>> RecoveryQuestions::unacknowledged()
 {
     constexpr int kMost = 10'000;
-    return recoveries(
-        QStringLiteral(
-            "acknowledged = 0 and is_successful = 1 and exists (select 1 from baton_plan where recovery_uid = uid)"),
-        {}, kMost);
+    return recoveries(QStringLiteral("(acknowledged_by = ? or (acknowledged = 0 and is_successful = 1)) and exists "
+                                     "(select 1 from baton_plan where recovery_uid = uid)"),
+                      {kNobodyYet.toString()}, kMost);
 }
 
 Result<QSet<QString>> RecoveryQuestions::uidsOfOrchestrator()

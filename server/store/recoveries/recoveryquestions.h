@@ -35,7 +35,7 @@ public:
     Result<QList<Recovery>> endedSince(const QString &clusterName, Wall since);
     /// Recoveries of masters that began at `since` or later.
     Result<QList<Recovery>> ofMastersSince(Wall since);
-    /// The newest 10,000 that have succeeded and that nobody has acknowledged, without those that orchestrator has made.
+    /// The newest 10,000 that nobody has acknowledged, if they have succeeded or left hooks not undone. Without orchestrator's.
     Result<QList<Recovery>> unacknowledged();
     /// The UIDs of the recoveries that orchestrator has made, which have no plan.
     Result<QSet<QString>> uidsOfOrchestrator();

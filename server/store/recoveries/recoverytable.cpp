@@ -3,7 +3,9 @@
 
 #include "server/store/recoveries/recoverytable.h"
 
+#include "model/planning/switchover/hooksnotundone.h"
 #include "server/store/raft/storecommands.h"
+#include "server/store/recoveries/hookacknowledgement.h"
 #include "server/store/recoveries/recoverycodec.h"
 #include "server/store/tables/instancecolumns.h"
 
@@ -253,6 +255,17 @@ Result<int> RecoveryTable::acknowledge(const AckScope &scope, const QString &by,
                                           : Status(Done{});
     });
     return done.ok() ? Result<int>(count) : done.error();
+}
+
+Result<int> acknowledgeHooksNotUndone(Database &database, const AckScope &scope, const QString &by, Wall now)
+{
+    const Condition condition = conditionOf(scope);
+    BATON_TRY(written,
+              database.write(QStringLiteral("update topology_recovery set acknowledged_at = ?, acknowledged_by = ? "
+                                            "where acknowledged_by = ? and ")
+                                 + condition.where,
+                             Binds{sqlTimeNotNull(now), sqlText(by), kNobodyYet.toString()} + condition.binds));
+    return int(written.rows);
 }
 
 Status RecoveryTable::expireBlocks(Duration recoveryBlock, Duration detectionBlock, Wall now)

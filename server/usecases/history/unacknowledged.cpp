@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/history/unacknowledged.h"
 
+#include "model/planning/switchover/hooksnotundone.h"
 #include "server/recovery/failedhooks.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoveryquestions.h"
@@ -10,6 +11,9 @@ namespace baton {
 
 Result<UnacknowledgedRecovery> UnacknowledgedRecoveries::read(const Recovery &recovery)
 {
+    if (!recovery.successful)
+        return UnacknowledgedRecovery{
+            recovery.oldMaster, recovery.oldMaster, recovery.clusterAlias, 0, {}, hooksNotUndoneIn(recovery.errors)};
     if (m_settled.contains(recovery.uid))
         return m_settled.value(recovery.uid);
     const Result<Plan> plan = PlanTable(m_database).plan(recovery.uid);
@@ -34,7 +38,7 @@ Result<QList<UnacknowledgedRecovery>> UnacknowledgedRecoveries::all(Wall now)
         BATON_TRY(one, read(recovery));
         if (recovery.end != Wall{} && recovery.end + kHooksMayRun < now)
             settled.insert(recovery.uid, one);
-        if (one.lostTransactions != 0 || !one.failedHooks.isEmpty())
+        if (one.lostTransactions != 0 || !one.failedHooks.isEmpty() || !one.hooksNotUndone.isEmpty())
             faulty << one;
     }
     m_settled = settled;

@@ -8,8 +8,8 @@
 
 namespace baton {
 
-/// Finds the successful recoveries that have lost transactions or had a hook fail, and that nobody has acknowledged. Blocking (SQL); any
-/// thread.
+/// Finds the recoveries that have lost transactions, had a hook fail, or left hooks not undone, and that nobody has acknowledged. Blocking
+/// (SQL); any thread.
 class UnacknowledgedRecoveries
 {
 public:

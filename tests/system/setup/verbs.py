@@ -115,6 +115,7 @@ class Verbs(WithVerbs):
             killed.touch()
             self.assertIn("The change may have been made", switchover.result())
             self.baton.start()
+            self.follow_advice("but not its hooks in PreGracefulTakeoverProcesses")
             self.await_ok()
         self.assert_has_all(writer, self.settled())
 

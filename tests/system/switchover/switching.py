@@ -268,7 +268,7 @@ class Emergency(Switcher):
             self.act(f"kill -9 {self.sb.node('n2').pid}")
             with self.assertRaises(ApiError) as dead:
                 self.move(AUTO, "n1", "n2")
-            self.assertIn("Everything was rolled back", str(dead.exception))
+            self.assertIn("Everything else was rolled back", str(dead.exception))
             self.assertTrue(servers.writeable(master), "nobody can write")
             self.sb.fault("n2", "start")
             self.assert_tree()
@@ -282,6 +282,34 @@ class Emergency(Switcher):
         self.assertEqual(writer.lost("n2"), [])
         told = (self.folder / "told").read_text().splitlines()
         self.assertEqual(told, [f"before {AUTO}", f"{AUTO} DeadMaster"] * 4 + [f"after {AUTO}"])
+
+
+class AfterTheFirstHook(Switcher):
+    """The hook stands for one that takes the master out of a proxy."""
+
+    def configured(self) -> dict:
+        self.began, self.goes = (self.sb.folder / name for name in ("hook-began", "hook-goes"))
+        hook = f"touch {self.began}; until [ -e {self.goes} ]; do sleep 0.1; done"
+        return super().configured() | {"PreGracefulTakeoverProcesses": [hook]}
+
+    def test_a_transaction_is_an_obstacle_before_it_and_is_ended_after_it(self):
+        with servers.root_session(self.sb.master) as session, concurrent.futures.ThreadPoolExecutor(1) as people:
+            session("BEGIN")
+            session("INSERT INTO test_baton.acknowledged VALUES (1, 0)")
+            self.wait(lambda: "changed rows" in str(self.move(AUTO, "n1", "n2", "?plan=1")["Details"]["warnings"]), 10, "the plan names it")
+            self.assertIn("Everything was rolled back", self.refused(AUTO, "n1", "n2"))
+            self.assertFalse(self.began.exists())
+            session("ROLLBACK")
+            switchover = people.submit(self.move, AUTO, "n1", "n2")
+            self.wait(self.began.exists, 30, "the hook runs")
+            session("BEGIN")
+            session("INSERT INTO test_baton.acknowledged VALUES (2, 0)")
+            self.wait(lambda: self.sb.master.sql("SELECT 1 FROM information_schema.innodb_trx WHERE trx_started < NOW() - INTERVAL 2 SECOND"),
+                      10, "it is a long transaction")
+            self.goes.touch()
+            self.assertIn("that had begun while the hooks ran", str(switchover.result()))
+        self.assert_master("n2")
+        self.assertEqual(self.sb.master.sql("SELECT id FROM test_baton.acknowledged"), [])
 
 
 class Mighty:

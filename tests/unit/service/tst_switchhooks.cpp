@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/failover/orderedrecovery.h"
+#include "model/planning/switchover/hooksnotundone.h"
 #include "tests/support/testmain.h"
+#include "tests/unit/service/memoryshop.h"
 #include "tests/unit/usecases/town.h"
 
 #include <future>
@@ -161,6 +163,73 @@ private Q_SLOTS:
             QCOMPARE(town.servers.picture(), u"a* b<a c<a"_s);
             QCOMPARE(QFile::exists(told), refusing == u"PreFailoverProcesses");
         }
+    }
+
+    void aRollbackNamesTheHooksThatHaveRun_data()
+    {
+        QTest::addColumn<QStringList>("first");
+        QTest::addColumn<QStringList>("second");
+        QTest::addColumn<QString>("lists");
+        const QStringList none, runs{u"true"_s}, refuses{u"exit 1"_s};
+        QTest::newRow("the first hook refuses") << refuses << none << QString();
+        QTest::newRow("the first of the later ones") << none << refuses << QString();
+        QTest::newRow("the second hook") << runs + refuses << none << u"PreGracefulTakeoverProcesses"_s;
+        QTest::newRow("the last hook") << runs << runs + refuses
+                                       << u"PreGracefulTakeoverProcesses PreFailoverProcesses"_s;
+    }
+    void aRollbackNamesTheHooksThatHaveRun()
+    {
+        QFETCH(QStringList, first);
+        QFETCH(QStringList, second);
+        QFETCH(QString, lists);
+        Town town;
+        town.hooks.reconfigure({{{u"PreGracefulTakeoverProcesses"_s, first}, {u"PreFailoverProcesses"_s, second}}});
+        const ChangeEnd end = town.changes.carryOut({u"graceful-master-takeover-auto"_s, {u"a"_s, 3306}});
+        QCOMPARE(hooksNotUndoneIn(end.recovery.errors).join(u' '), lists);
+        QCOMPARE(end.status.error().message.endsWith(u"Everything was rolled back"), lists.isEmpty());
+    }
+
+    void hooksOfARolledBackSwitchoverAreAProblemUntilAcknowledged_data()
+    {
+        QTest::addColumn<bool>("isKilled");
+        QTest::newRow("the candidate dies") << false;
+        QTest::newRow("Baton dies") << true;
+    }
+    void hooksOfARolledBackSwitchoverAreAProblemUntilAcknowledged()
+    {
+        QFETCH(bool, isKilled);
+        Settings settings = MemorySite::settings();
+        settings.preGracefulTakeoverProcesses = {u"restart c"_s};
+        MemoryShop shop(settings);
+        shop.site.hookStarts = [&](const MemorySite::HookRun &) {
+            isKilled ? shop.service->kill() : shop.world.servers.kill(u"b"_s);
+        };
+        const auto switchOver = [&shop] {
+            return shop.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s);
+        };
+        const auto problems = [&shop] {
+            VirtualTime::pass(60s);
+            const QList<Assessment> all = shop.service->real.assessments.all();
+            QStringList codes;
+            for (const ClusterProblem &problem : all.first().problems)
+                codes << problem.what.code.toString();
+            return codes.join(u' ');
+        };
+        QVERIFY(!switchOver().isEmpty());
+        if (isKilled)
+            shop.restartBaton();
+        else
+            shop.world.servers.start(u"b"_s);
+        QCOMPARE(problems(), u"hooks-not-undone"_s);
+        QCOMPARE(shop.world.servers.picture(), u"a* b<a c<a"_s);
+        shop.world.servers.refuse(u"SELECT trx_mysql_thread_id"_s, 1);
+        QVERIFY(!switchOver().isEmpty());
+        QCOMPARE(shop.site.hookRuns.size(), 1);
+        QCOMPARE(problems(), u"hooks-not-undone"_s);
+        AckScope scope;
+        scope.clusterAlias = u"shop"_s;
+        QCOMPARE(shop.marking().acknowledge(u"dba"_s, scope, u"checked"_s).valueOr(0), 1);
+        QCOMPARE(problems(), QString());
     }
 
     /// It may have transactions that no replica has, and can be asked for them now.
