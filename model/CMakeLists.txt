@@ -191,11 +191,13 @@ baton_joined(baton_drains drains
   SOURCES
     drains/drain.cpp
     drains/drainforecast.cpp
+    drains/drainhealth.cpp
     drains/drainorder.cpp
     drains/drainreport.cpp
     drains/drainround.cpp
     drains/drainselection.cpp
     drains/draintags.cpp
+    drains/drainwork.cpp
     drains/undrainround.cpp
     planning/failover/caughtup.cpp
     topology/drainedservers.cpp)

@@ -196,6 +196,10 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"drain-no-move", u"No master and no replica has to move."},
     {u"drain-alone", u"Afterwards %1 commits alone. The cluster is not protected, and Baton does not replace its master."},
     {u"drain-no-candidate", u"Afterwards no replica could take over from %1."},
+    {u"drain-unhealthy", u"The drain does not count on %1. %2"},
+    {u"drain-downtime", u"The drain does not count on %1, which is in a downtime of %2 (%3)."},
+    {u"drain-one-host", u"Afterwards only replicas on the host of %1 acknowledge, so Baton cannot fail over if that one is lost."},
+    {u"drain-one-environment", u"Afterwards only replicas in the environment of %1 acknowledge, so Baton cannot fail over if that one is lost."},
     {u"drain-one-site", u"Afterwards only replicas in the data centre of %1 acknowledge, so Baton cannot fail over if that one is lost."},
     {u"drain-my-cnf", u"Unless the my.cnf of %1 has %2=OFF, it acknowledges for a moment after its restart. "
         "If the master fails just then, the failover may be refused or lose commits."},
@@ -206,6 +210,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"drain-group-writer", u"%1 is the writer of its group, which Baton does not move. Make another member the primary."},
     {u"drain-group-quorum", u"Only %1 of the group's %2 members would remain, which is no majority."},
     {u"drain-strict", u"No replica would be left to acknowledge for %1, which the durability policy strict requires. Add one, or undrain one."},
+    {u"drain-no-healthy-candidate", u"No healthy replica could take over from %1. Repair one, or switch over by hand."},
     {u"drain-semi-sync", u"%1 would have %2 semi-sync replicas, and waits for %3. Undrain one, enable semi-sync on another, or disable it there."},
     {u"drain-unknown-site", u"The data centre of %1 is unknown, so it may go off too. Give it one, or forget it."},
     {u"drain-needs-consent", u"The cluster would lose its protection or its last candidate. "
@@ -214,6 +219,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"drain-new-replica", u"%1 has come below a drained server. Repeat the drain to move it."},
     {u"drain-paused", u"Failover is paused, so nothing moves until `baton resume %1`."},
     {u"drain-job", u"Job %1 is active in this cluster. Wait for it, or abort it."},
+    {u"drain-rebuild", u"The rebuild of %1 needs %2. The drain goes on when it has ended."},
     {u"drain-stopped", u"The drain has stopped. %1 Check that, and repeat the drain to go on."},
     {u"drain-quorum", u"Only %1 of Baton's %2 raft nodes would remain, which is no quorum. Start or undrain another one."},
     {u"drain-last-node", u"%1 has Baton's last node. Start one elsewhere, or drain its servers one by one."},

@@ -4,17 +4,21 @@
 
 #include "model/assessment/afterplan.h"
 #include "model/assessment/problemrules.h"
+#include "model/drains/drainhealth.h"
 #include "model/durability/eligibility.h"
+#include "model/durability/sharedplaces.h"
 #include "model/durability/upkeep.h"
 #include "model/membership/relatives.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/switchover/masterswitch.h"
+#include "model/planning/switchover/switchcandidates.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/drainedservers.h"
 #include "model/topology/fedmasters.h"
 
 #include <algorithm>
+#include <array>
 
 namespace baton {
 
@@ -46,10 +50,12 @@ FleetSnapshot asDraining(Cluster cluster, const DrainSelection &selection, const
 class DrainForecast
 {
 public:
-    DrainForecast(FleetSnapshot fleet, const QSet<InstanceKey> &off, const Policy &policy, DrainedCluster &result)
+    DrainForecast(FleetSnapshot fleet, const QSet<InstanceKey> &off, QMap<InstanceKey, Wording> unreliable,
+                  const Policy &policy, DrainedCluster &result)
         : m_fleet(std::move(fleet))
         , m_before(cluster())
         , m_off(off)
+        , m_unreliable(std::move(unreliable))
         , m_policy(policy)
         , m_result(result)
     {
@@ -71,6 +77,16 @@ public:
 private:
     ClusterPtr cluster() const { return *m_fleet.clusters.cbegin(); }
     bool isOff(const Server &server) const { return m_off.contains(server.key()); }
+    bool staysHealthy(const Server &server) const { return !isOff(server) && !m_unreliable.contains(server.key()); }
+
+    /// Says why the replicas that stay are not enough.
+    void noteUnreliable()
+    {
+        for (const auto &[key, note] : m_unreliable.asKeyValueRange()) {
+            if (!m_off.contains(key) && !m_result.notes.contains(note))
+                m_result.notes << note;
+        }
+    }
 
     Wording apply(ChangeOrder order)
     {
@@ -133,7 +149,9 @@ private:
             if (above.isEmpty() || above.first() == master || !m_off.contains(above.first()) || staysDown
                 || hasMissedSwitchover(*server)) // a repair moves that one
                 continue;
-            above.removeIf([this](const InstanceKey &key) { return m_off.contains(key) || isInDrainNow(key); });
+            above.removeIf([this](const InstanceKey &key) {
+                return m_off.contains(key) || m_unreliable.contains(key) || isInDrainNow(key);
+            });
             if (Wording obstacle = apply({u"relocate"_s, server->key(), above.value(0, master)});
                 !obstacle.code.isEmpty())
                 return obstacle;
@@ -153,8 +171,18 @@ private:
         const ServerPtr master = cluster()->master();
         if (!isOff(*master))
             return {};
-        return apply(
-            {.command = kSwitchAutoCommand.toString(), .server = master->key(), .value = kAllowUnprotected.toString()});
+        ChangeOrder order{
+            .command = kSwitchAutoCommand.toString(), .server = master->key(), .value = kAllowUnprotected.toString()};
+        const Result<Plan> best = planChange(m_fleet, order, m_policy);
+        if (!best || !m_unreliable.contains(best->successor))
+            return apply(order);
+        for (const Candidate &next : switchCandidates(m_fleet, master->key(), {}, m_policy).valueOr({})) {
+            order.destination = next.server->key();
+            if (staysHealthy(*next.server) && !isInDrain(*next.server) && planChange(m_fleet, order, m_policy))
+                return apply(order);
+        }
+        noteUnreliable();
+        return {u"drain-no-healthy-candidate", {master->key().toString()}};
     }
 
     Wording checkPolicy()
@@ -166,19 +194,34 @@ private:
             return {};
         const QStringList name{master->key().toString()};
         QList<ServerPtr> staying = after->replicasOf(master->key());
-        staying.removeIf(
-            [&](const ServerPtr &one) { return isOff(*one) || !canAcknowledgeInstead(*one, *master, m_policy); });
-        if (staying.isEmpty() && record->policy == DurabilityPolicy::Strict)
+        staying.removeIf([&](const ServerPtr &one) {
+            return !staysHealthy(*one) || !canAcknowledgeInstead(*one, *master, m_policy);
+        });
+        if (!staying.isEmpty()) {
+            noteSharedPlaces(bestAcknowledgers(staying, *master, *record, m_policy), *record);
+            return {};
+        }
+        noteUnreliable();
+        if (record->policy == DurabilityPolicy::Strict)
             return {u"drain-strict", name};
-        const auto isElsewhere = [&master](const ServerPtr &one) { return isRemote(*one, *master); };
-        const auto wasElsewhere = [&](const ServerPtr &one) { return isOff(*one) && isElsewhere(one); };
-        m_result.needsConsent = staying.isEmpty();
-        if (staying.isEmpty())
-            m_result.notes.append({u"drain-alone", name});
-        else if (record->acrossDataCenters && std::ranges::none_of(staying, isElsewhere)
-                 && std::ranges::any_of(m_before->servers, wasElsewhere))
-            m_result.notes.append({u"drain-one-site", name});
+        m_result.needsConsent = true;
+        m_result.notes.append({u"drain-alone", name});
         return {};
+    }
+
+    /// The policy avoids such replicas, unless there are no others.
+    void noteSharedPlaces(const QList<ServerPtr> &acknowledgers, DurabilityRecord record)
+    {
+        constexpr std::array<QStringView, 3> kCodes{u"drain-one-host", u"drain-one-environment", u"drain-one-site"};
+        const ClusterPtr after = cluster();
+        record.phase = DurabilityPhase::Protected;
+        record.replicas.clear();
+        for (const ServerPtr &replica : acknowledgers)
+            record.replicas.insert(replica->key(), {});
+        for (const SharedPlace &place : sharedPlacesOf(*after, *after->master(), &record)) {
+            if (place.isRuledOut)
+                m_result.notes.append({kCodes.at(size_t(place.kind)), {after->master()->key().toString()}});
+        }
     }
 
     /// For semi-sync that Baton does not manage.
@@ -192,12 +235,14 @@ private:
             int staying = 0;
             bool isConcerned = source == after->master() && semiSync.masterStatus;
             for (const ServerPtr &replica : after->replicasOf(source->key())) {
-                staying += int(!isOff(*replica) && isAcknowledging(*replica));
+                staying += int(staysHealthy(*replica) && isAcknowledging(*replica));
                 isConcerned = isConcerned || (isOff(*replica) && replica->instance.semiSync.replicaEnabled);
             }
-            if (const int wanted = std::max(1, semiSync.waitForReplicaCount); isConcerned && staying < wanted)
+            if (const int wanted = std::max(1, semiSync.waitForReplicaCount); isConcerned && staying < wanted) {
+                noteUnreliable();
                 return {u"drain-semi-sync",
                         {source->key().toString(), QString::number(staying), QString::number(wanted)}};
+            }
         }
         return {};
     }
@@ -205,7 +250,8 @@ private:
     bool hasCandidate(const Cluster &tree, bool countsDrained) const
     {
         return std::ranges::any_of(rankCandidates(tree, tree.master()->key(), m_policy), [&](const Candidate &one) {
-            return one.eligible && (countsDrained || !isOff(*one.server)) && !one.server->marks.downtime
+            return one.eligible
+                && (isOff(*one.server) ? countsDrained && !one.server->marks.downtime : staysHealthy(*one.server))
                 && one.server->instance.replication.sqlDelay == 0;
         });
     }
@@ -216,6 +262,7 @@ private:
         if (m_result.needsConsent || after->master()->instance.belongsToGroup() || hasCandidate(*after, false)
             || (!hasCandidate(*m_before, true) && !hasCandidate(*after, true)))
             return {};
+        noteUnreliable();
         m_result.needsConsent = true;
         m_result.notes.append({u"drain-no-candidate", {after->master()->key().toString()}});
         return {};
@@ -239,6 +286,7 @@ private:
     FleetSnapshot m_fleet;
     const ClusterPtr m_before;
     const QSet<InstanceKey> &m_off;
+    const QMap<InstanceKey, Wording> m_unreliable; ///< before any change, because a forecast assumes that plans succeed
     const Policy &m_policy;
     DrainedCluster &m_result;
 };
@@ -310,11 +358,13 @@ DrainedCluster forecastDrain(const ConcernedCluster &concerned, const DrainSelec
     if (concerned.unplaced.isValid())
         result.why = {u"drain-unknown-site", {concerned.unplaced.toString()}};
     else if (std::ranges::any_of(concerned.selected, isInTree))
-        result.why = DrainForecast(asDraining(cluster, selection, off, fleet), off, policy, result).run();
+        result.why = DrainForecast(asDraining(cluster, selection, off, fleet), off,
+                                   unreliableServers(concerned.cluster, fleet, policy), policy, result)
+                         .run();
     if (!result.why.code.isEmpty()) {
         result.state = DrainState::Blocked;
         result.changes.clear();
-        result.notes.clear();
+        result.notes.removeIf(std::not_fn(namesUnreliableServer));
         result.needsConsent = false;
     }
     return result;

@@ -4,7 +4,9 @@
 
 #include "model/assessment/preview.h"
 #include "model/base/jsonarray.h"
+#include "model/drains/drainhealth.h"
 #include "model/drains/drainorder.h"
+#include "model/drains/drainwork.h"
 #include "model/jobs/job.h"
 
 #include <algorithm>
@@ -49,6 +51,10 @@ QStringList reasonLines(const DrainStatus &status)
     for (const DrainedCluster &cluster : status.drain.ended == Wall{} ? status.clusters : QList<DrainedCluster>()) {
         if (!cluster.why.code.isEmpty() && cluster.why.code != u"drain-queued")
             lines << u"%1: %2"_s.arg(cluster.title, toText(cluster.why));
+        for (const Wording &note : cluster.state == DrainState::Blocked ? cluster.notes : QList<Wording>()) {
+            if (namesUnreliableServer(note))
+                lines << u"%1: %2"_s.arg(cluster.title, toText(note));
+        }
     }
     lines.removeAll(QString());
     return lines;
@@ -74,6 +80,15 @@ QString previewText(const DrainStatus &preview)
     add(u"Warning: "_s, preview.notes);
     add(u"Blocked: "_s, {preview.why});
     return lines.join(u'\n');
+}
+
+/// A drain is a good time for a rebuild, so that needs nobody.
+bool waitsOnlyForRebuilds(const DrainStatus &status)
+{
+    QList<DrainedCluster> left = status.clusters;
+    left.removeIf([](const DrainedCluster &one) { return one.state == DrainState::Done; });
+    return status.why.code.isEmpty() && !left.isEmpty()
+        && std::ranges::all_of(left, namesRebuild, &DrainedCluster::why);
 }
 
 } // namespace
@@ -169,7 +184,7 @@ QList<DrainTrouble> drainTroubles(const QList<DrainStatus> &drains, Wall now)
         const QString title = titleOf(drain.selection), why = reasonLines(status).join(u' ');
         if (!drain.isInForce())
             continue;
-        if (drain.wasSafe && status.state != DrainState::Done)
+        if (drain.wasSafe && status.state != DrainState::Done && !waitsOnlyForRebuilds(status))
             unsafe.append({u"unsafe"_s, u"It is no longer safe to switch off %1. %2"_s.arg(title, why)});
         else if (!drain.stop.isEmpty())
             stopped.append({u"stopped"_s, u"It is not safe to switch off %1. %2"_s.arg(title, why)});

@@ -4,7 +4,9 @@
 
 #include "model/drains/drainorder.h"
 #include "model/drains/draintags.h"
+#include "model/drains/drainwork.h"
 #include "model/durability/eligibility.h"
+#include "model/planning/claims.h"
 #include "model/topology/drainedservers.h"
 
 #include <algorithm>
@@ -48,8 +50,13 @@ public:
             endMove({});
             return with(DrainState::Blocked, {u"drain-job", {QString::number(m_view.jobs.value(server->key()))}});
         }
-        const auto isBusy = [this](const ServerPtr &one) { return m_view.busy.contains(one->key()); };
-        if (std::ranges::any_of(m_cluster.servers + m_servers, isBusy))
+        if (const Wording rebuild = rebuildInTheWay(m_result, m_cluster, m_view.plans); !rebuild.code.isEmpty()) {
+            endMove({});
+            return with(wasCalledSafe() ? DrainState::Working : DrainState::Blocked, rebuild);
+        }
+        const auto isBusy = [this](const InstanceKey &key) { return m_view.busy.contains(key); };
+        if (const QList<InstanceKey> all = allServers();
+            std::ranges::any_of(all, isBusy) || isInShortPlan(all, m_view.plans))
             return with(DrainState::Working, {u"drain-busy"});
         for (const InstanceKey &key : std::as_const(m_result.servers)) {
             if (key != m_master->key() && m_drain.servers.contains(key))
@@ -109,7 +116,7 @@ private:
             return {u"drain-new-master", {master.toString()}};
         if (hasChanges && m_drain.wasSafe)
             return {u"drain-new-replica", {m_result.changes.first().server.toString()}};
-        if (m_result.needsConsent && !hasConsentForCluster())
+        if (m_result.needsConsent && !hasConsent(allServers(), m_view.drains))
             return {u"drain-needs-consent"};
         if (hasChanges && m_cluster.failoverPause())
             return {u"drain-paused", {m_result.title}};
@@ -120,12 +127,13 @@ private:
         return {};
     }
 
-    bool hasConsentForCluster() const
+    /// Those of the cluster's tree, and the selected ones outside it.
+    QList<InstanceKey> allServers() const
     {
         QList<InstanceKey> keys = m_result.servers;
         for (const ServerPtr &server : m_cluster.servers)
             keys << server->key();
-        return hasConsent(keys, m_view.drains);
+        return keys;
     }
 
     DrainedCluster move()
@@ -155,9 +163,9 @@ private:
     /// What must still happen once nothing is left to move.
     Wording findAwaited()
     {
-        for (const auto check :
-             {&ClusterRound::awaitHooks, &ClusterRound::awaitMaster, &ClusterRound::awaitRepair,
-              &ClusterRound::awaitPolicy, &ClusterRound::awaitSemiSync, &ClusterRound::awaitRoutes}) {
+        for (const auto check : {&ClusterRound::awaitHooks, &ClusterRound::awaitMaster, &ClusterRound::awaitRepair,
+                                 &ClusterRound::awaitClaims, &ClusterRound::awaitPolicy, &ClusterRound::awaitSemiSync,
+                                 &ClusterRound::awaitRoutes}) {
             if (Wording awaited = (this->*check)(); !awaited.code.isEmpty())
                 return awaited;
         }
@@ -192,6 +200,18 @@ private:
             if (hasMissedSwitchover(*server) && server->observation.valid() && !m_off.contains(server->key())
                 && m_off.contains(server->instance.replication.master))
                 return {u"drain-below-old-master", {server->key().toString()}};
+        }
+        return {};
+    }
+
+    /// Baton's work that has no plan.
+    Wording awaitClaims()
+    {
+        for (const ServerPtr &server : wasCalledSafe() ? QList<ServerPtr>() : m_servers) {
+            for (const auto &[tag, holder] : server->marks.tags.asKeyValueRange()) {
+                if (const std::optional<ClaimKind> kind = claimKindOf(tag))
+                    return {u"remedy", {claimedError({server->key(), *kind, holder}).message}};
+            }
         }
         return {};
     }
@@ -337,7 +357,8 @@ QList<DrainAction> restoringActions(const DrainView &view)
         const InstanceKey &key = server->key();
         const bool wasChanged = !tagValueOf(*server, kWasAcknowledgingTag).isEmpty();
         if (wasChanged && !isInDrain(*server) && server->observation.valid() && !view.busy.contains(key)
-            && !view.refusals.contains(key))
+            && !view.refusals.contains(key) && !isInShortPlan({key}, view.plans)
+            && rebuildWith({key}, view.plans).code.isEmpty())
             actions.append({DrainAction::Kind::RestoreSemiSync, {{}, key}});
     }
     return actions;

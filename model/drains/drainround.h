@@ -5,6 +5,7 @@
 #include "model/analysis/failoverbrake.h"
 #include "model/drains/drainforecast.h"
 #include "model/jobs/jobplanning.h"
+#include "model/planning/plan/plan.h"
 
 namespace baton {
 
@@ -16,7 +17,8 @@ struct DrainView {
     QList<Drain> drains{}; ///< all of them
     BatonHosts baton{};
     FailoverBrake brake{};
-    QSet<InstanceKey> busy{};               ///< the servers of open plans, and of actions that run
+    QSet<InstanceKey> busy{};               ///< the servers of actions that run
+    QList<Plan> plans{};                    ///< the open ones
     QHash<InstanceKey, qint64> jobs{};      ///< the active job of each server that has one
     QHash<InstanceKey, QString> refusals{}; ///< of recent actions, by DrainAction::order.server
     /// Why a proxy or store may not lead to the cluster's master; empty if all do.

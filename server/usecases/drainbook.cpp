@@ -3,7 +3,9 @@
 #include "server/usecases/drainbook.h"
 
 #include "model/drains/drainreport.h"
+#include "model/drains/drainwork.h"
 #include "server/core/log.h"
+#include "server/store/recoveries/plantable.h"
 #include "server/store/tables/keyvaluetable.h"
 
 #include <algorithm>
@@ -103,8 +105,13 @@ Result<QJsonObject> DrainBook::preview(const Drain &ordered)
     BATON_TRY(planned, plan(ordered));
     const QStringList lacking = clustersLackingConsent(planned, storedPartsOf(m_drains));
     lock.unlock(); // no running drain must wait for these queries
-    for (DrainedCluster &cluster : planned.clusters)
+    BATON_TRY(plans, PlanTable(m_parts.database).openPlans());
+    for (DrainedCluster &cluster : planned.clusters) {
+        const ClusterPtr tree = m_parts.fleet()->clusters.value(cluster.name);
+        if (tree && cluster.why.code.isEmpty())
+            cluster.why = rebuildInTheWay(cluster, *tree, plans);
         addWarningsOfServers(cluster);
+    }
     return drainPreviewJson(planned, lacking);
 }
 

@@ -77,10 +77,7 @@ QStringList drainedNodeHosts(const QList<DrainStatus> &drains, const BatonHosts 
 Status completeDrainView(Services &services, const QString &nodeHost, DrainView &view)
 {
     BATON_TRY(plans, services.plans.openPlans());
-    for (const Plan &plan : std::as_const(plans)) {
-        for (const InstanceKey &key : changedBy(plan))
-            view.busy << key;
-    }
+    view.plans = plans;
     BATON_TRY(jobs, services.jobBook.list());
     for (const Job &job : std::as_const(jobs)) {
         for (const InstanceKey &key : job.isActive() ? job.plan.servers : QList<InstanceKey>())

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/drains/drainhealth.h"
 #include "model/drains/drainorder.h"
 #include "model/drains/drainreport.h"
 #include "tests/unit/decisions/drainedshop.h"
@@ -28,7 +29,7 @@ QStringList forecastOfDrain(DrainedShop &shop)
         for (const ChangeOrder &order : cluster.changes)
             parts << order.server.host + u'>' + order.destination.host;
         for (const Wording &note : cluster.notes)
-            parts << codeAndArguments(note);
+            parts << codeAndArguments(namesUnreliableServer(note) ? Wording{note.code, note.args.first(1)} : note);
         if (cluster.state == DrainState::Blocked)
             parts << u"blocked "_s + codeAndArguments(cluster.why).section(u": "_s, 0, 0);
         if (cluster.needsConsent)
@@ -79,7 +80,17 @@ constexpr auto kDrainForecasts = std::to_array<DrainCase>({
     {"the backend stays", "main", [](DrainedShop &s) { s.rules.policy.backendServer = keyOf(b); }},
     {"a co-master", "main; blocked drain-other-writer a", [](DrainedShop &s) { s.server(a).isCoMaster = true; }},
 
-    {"the last candidate", "main; drain-no-candidate m; needs consent", [](DrainedShop &s) { s.fleet.find(b).downtimed(); }},
+    {"the last candidate", "main; drain-downtime b; drain-no-candidate m; needs consent", [](DrainedShop &s) { s.fleet.find(b).downtimed(); }},
+    {"the other receives nothing", "main; drain-unhealthy b; drain-no-candidate m; needs consent",
+     [](DrainedShop &s) { s.is(b).replication.ioThread = ThreadState::Other; }},
+    {"the other refuses clients", "main; drain-unhealthy b; drain-no-candidate m; needs consent", [](DrainedShop &s) { s.is(b).offlineMode = true; }},
+    {"a third one is healthy", "main", [](DrainedShop &s) { s.is(b).offlineMode = true; s.add(c, m); }},
+    {"the best candidate is not healthy", "main; m>b; drain-read-only m",
+     [](DrainedShop &s) { selectMaster(s); s.add(c, m); s.is(a).isAtConnectionLimit = true; }},
+    {"no candidate is", "main; drain-unhealthy a; drain-unhealthy b; blocked drain-no-healthy-candidate m",
+     [](DrainedShop &s) { selectMaster(s); s.is(a).isAtConnectionLimit = s.is(b).isAtConnectionLimit = true; }},
+    {"nor is the next source", "main; d>m",
+     [](DrainedShop &s) { s.add(c, b); s.add(u"d"_s, c); s.drain.selection.name = c; s.is(b).offlineMode = true; }},
     {"there was no candidate", "main",
      [](DrainedShop &s) { s.fleet.find(b).downtimed(); s.is(a).replication.sqlDelay = 3600; }},
     {"an earlier drain counts", "main; drain-no-candidate m; needs consent", [](DrainedShop &s) { s.addDrain(1, b); }},
@@ -90,10 +101,14 @@ constexpr auto kDrainForecasts = std::to_array<DrainCase>({
     {"lossless", "main; drain-my-cnf a rpl_semi_sync_slave_enabled", [](DrainedShop &s) { s.protect(); }},
     {"lossless, the last replica", "main; drain-alone m; drain-my-cnf a rpl_semi_sync_slave_enabled; needs consent",
      [](DrainedShop &s) { s.protect(); s.addDrain(1, b); }},
-    {"lossless, the other is down", "main; drain-alone m; drain-my-cnf a rpl_semi_sync_slave_enabled; needs consent",
+    {"lossless, the other is down", "main; drain-unhealthy b; drain-alone m; drain-my-cnf a rpl_semi_sync_slave_enabled; needs consent",
      [](DrainedShop &s) { s.protect(); s.fleet.find(b).fails(); }},
     {"strict", "main; drain-my-cnf a rpl_semi_sync_slave_enabled", [](DrainedShop &s) { s.protect(DurabilityPolicy::Strict); }},
     {"strict, the last replica", "main; blocked drain-strict m", [](DrainedShop &s) { s.protect(DurabilityPolicy::Strict); s.addDrain(1, b); }},
+    {"strict, the other lags", "main; drain-unhealthy b; blocked drain-strict m",
+     [](DrainedShop &s) { s.protect(DurabilityPolicy::Strict); s.is(b).lagSeconds = 600; }},
+    {"the last replica on another host", "main; drain-one-host m; drain-my-cnf a rpl_semi_sync_slave_enabled",
+     [](DrainedShop &s) { s.protect(); s.record->failureDomain = FailureDomain::Host; s.server(b).observation.address = s.server(m).observation.address = u"10.0.0.1"_s; }},
     {"strict, none after the switchover", "main; blocked drain-strict b",
      [](DrainedShop &s) { s.protect(DurabilityPolicy::Strict); s.selectEast({m, a}); }},
     {"the last replica in another data centre", "main; drain-one-site m; drain-my-cnf a rpl_semi_sync_slave_enabled",
@@ -101,6 +116,8 @@ constexpr auto kDrainForecasts = std::to_array<DrainCase>({
 
     {"semi-sync", "main; drain-my-cnf a rpl_semi_sync_slave_enabled", [](DrainedShop &s) { s.useSemiSync(); }},
     {"semi-sync, the last replica", "main; blocked drain-semi-sync m 0 1", [](DrainedShop &s) { s.useSemiSync(); s.acknowledges(b, false); }},
+    {"semi-sync, the other is not healthy", "main; drain-unhealthy b; blocked drain-semi-sync m 0 1",
+     [](DrainedShop &s) { s.useSemiSync(); s.is(b).lagSeconds = 600; }},
     {"semi-sync waits for two", "main; blocked drain-semi-sync m 1 2",
      [](DrainedShop &s) { s.useSemiSync(); s.is(m).semiSync.waitForReplicaCount = 2; }},
     {"a blocked cluster gives up nothing", "main; blocked drain-semi-sync b 0 1",

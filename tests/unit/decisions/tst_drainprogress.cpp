@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/drains/drainreport.h"
+#include "model/planning/changes/rebuilding.h"
+#include "model/planning/claims.h"
 #include "tests/unit/decisions/drainedshop.h"
 
 using namespace baton;
@@ -124,6 +126,15 @@ void missSwitchover(DrainedShop &shop, const QString &former)
     shop.tag(c, kMissedSwitchoverTag, keyOf(former).toString());
 }
 
+/// `source` is only read.
+void runPlan(DrainedShop &shop, QStringView command, const QString &server, const QString &source)
+{
+    Plan &plan = shop.view.plans.emplaceBack();
+    plan.order = {command.toString(), keyOf(server)};
+    plan.stages.emplaceBack().steps.emplaceBack().target = keyOf(server);
+    plan.stays << keyOf(source);
+}
+
 void undrainSafeReplica(DrainedShop &shop)
 {
     shop.drain.wasSafe = true;
@@ -149,6 +160,7 @@ constexpr auto kDrainMoves = std::to_array<DrainCase>({
     {"and the brake", "blocked; drain-stopped The failover brake is engaged.; [drain-queued]",
      [](DrainedShop &s) { drainMaster(s); givePlace(s, m); s.view.brake.since = s.view.now; }},
     {"another change runs", "draining; [drain-busy]", [](DrainedShop &s) { drainMaster(s); s.view.busy << keyOf(b); }},
+    {"a rebuild holds up a move", "blocked; [blocked drain-rebuild c b]", [](DrainedShop &s) { drainMaster(s); runPlan(s, kRebuildCommand, c, b); }},
     {"it was refused", "blocked; [blocked remedy no]", [](DrainedShop &s) { drainMaster(s); s.view.refusals[keyOf(m)] = u"no"_s; }},
     {"the forecast is blocked", "blocked; [blocked drain-backend a]", [](DrainedShop &s) { s.rules.policy.backendServer = keyOf(a); }},
     {"a new master", "blocked; [blocked drain-new-master m]", [](DrainedShop &s) { drainMaster(s); s.drain.servers.clear(); }},
@@ -180,6 +192,12 @@ constexpr auto kDrainWaits = std::to_array<DrainCase>({
     {"a pause holds only moves", "ready; [done]", [](DrainedShop &s) { s.pause(); }},
     {"the master is down", "draining; [server-down m]", [](DrainedShop &s) { s.fleet.find(m).fails(); }},
     {"a replica has missed the switchover", "draining; [drain-below-old-master c]", [](DrainedShop &s) { missSwitchover(s, a); }},
+    {"it is a donor", "blocked; [blocked drain-rebuild c a]", [](DrainedShop &s) { runPlan(s, kRebuildCommand, c, a); }},
+    {"another server is", "ready; [done]", [](DrainedShop &s) { runPlan(s, kRebuildCommand, c, b); }},
+    {"it is rebuilt once it is safe", "draining; [rebuild-running a]", [](DrainedShop &s) { s.tag(a, DrainPhase::Safe); runPlan(s, kRebuildCommand, a, b); }},
+    {"a repair relies on it", "draining; [drain-busy]", [](DrainedShop &s) { runPlan(s, u"repair", c, a); }},
+    {"it is claimed", "draining; [remedy a is being changed by x; try again when that has ended]",
+     [](DrainedShop &s) { s.tag(a, claimTag(ClaimKind::EventMove), u"x"_s); }},
 
     {"the policy has let it go", "ready; [done]", drainUnderPolicy},
     {"it is still recorded", "draining; [drain-acknowledges a]", [](DrainedShop &s) { drainUnderPolicy(s); s.record->replicas[keyOf(a)] = {}; }},

@@ -251,6 +251,49 @@ private Q_SLOTS:
         QCOMPARE(site.servers.write(u"e1"_s), 1);
     }
 
+    void aDrainNamesTheReplicaThatItCannotCountOn()
+    {
+        DrainSite site(u"e1 e2 e3"_s, DurabilityPolicy::Strict);
+        QCOMPARE(site.service->make(u"stop-replica"_s, u"e2"_s), QString());
+        QCOMPARE(site.drain(u"e3"_s), u"blocked drain-strict"_s);
+        const QString text = toJson(site.statusOf(u"e3"_s), {}).value(u"text").toString();
+        QVERIFY2(text.contains(u"The drain does not count on e2:3306. e2:3306 receives nothing"), qPrintable(text));
+    }
+
+    void aDonorIsSafeOnlyAfterItsCopy()
+    {
+        DrainSite site(u"e1 e2 e3 e4"_s);
+        QString preview, outcome;
+        site.site.hookStarts = [&](const MemorySite::HookRun &) {
+            preview = site.book().preview(DrainSite::orderOf(u"e2"_s))->value(u"text").toString();
+            outcome = site.drain(u"e2"_s);
+        };
+        QCOMPARE(site.servers.write(u"e1"_s), 1);
+        QCOMPARE(site.service->make(u"detach-replica-master-host"_s, u"e4"_s), QString());
+        QCOMPARE(site.service->make(u"rebuild"_s, u"e4"_s, u"e2"_s), QString());
+        QVERIFY2(preview.contains(u"Blocked: The rebuild of e4:3306 needs e2:3306."), qPrintable(preview));
+        QCOMPARE(outcome, u"blocked drain-rebuild"_s);
+        QCOMPARE(site.outcome(u"e2"_s), u"safe"_s);
+    }
+
+    void theRebuildOfADrainedServerPagesNobody()
+    {
+        DrainSite site(u"e1 e2 e3"_s);
+        QCOMPARE(site.drain(u"e3"_s), u"safe"_s);
+        QString during;
+        site.site.hookStarts = [&](const MemorySite::HookRun &) {
+            VirtualTime::pass(120s);
+            during = drainLine(site.statusOf(u"e3"_s));
+        };
+        QCOMPARE(site.servers.write(u"e1"_s), 1);
+        QCOMPARE(site.service->make(u"detach-replica-master-host"_s, u"e3"_s), QString());
+        QCOMPARE(site.service->make(u"rebuild"_s, u"e3"_s, u"e2"_s), QString());
+        QVERIFY2(during.contains(u"not safe"), qPrintable(during));
+        QCOMPARE(site.outcome(u"e3"_s), u"safe"_s);
+        QCOMPARE(site.undrain(u"e3"_s), u"ended"_s);
+        QCOMPARE(site.pages(), QStringList());
+    }
+
     void strictGivesUpNoProtection()
     {
         DrainSite site(u"e1 e2"_s, DurabilityPolicy::Strict);
