@@ -193,7 +193,11 @@ Result<JobPlan> planJob(const FleetSnapshot &fleet, const JobOrder &order, const
     BATON_TRY(switchover,
               planChange(fleet, switchoverOf(order, {cluster->master()->key(), order.destination}), rules.policy));
     const InstanceKey master = switchover.oldMaster;
-    const JobPlan only{master, {master, switchover.successor}, {{master, switchover.successor}}};
+    JobPlan only{master, {master, switchover.successor}, {{master, switchover.successor}}};
+    for (const QString &warning : std::as_const(switchover.warnings)) {
+        if (switchover.warningReasons.value(warning).code == u"ends-downtime")
+            only.warnings << warning;
+    }
     if (order.kind == JobKind::Switchover)
         return only;
     BATON_TRY(plan, withRestarts(fleet, *cluster, order, only, rules));

@@ -112,9 +112,6 @@ void writePreparation(PlanWriter &stages, const Handover &h)
 {
     const InstanceKey successor = h.successor->key();
     stages.stage(QStringLiteral("Prepare the new master"));
-    stages.step(StepKind::EndDowntime, successor,
-                QStringLiteral("A downtime would keep Baton from replacing the new master if it fails."),
-                OnFailure::Continue);
     stages
         .step(StepKind::FlushLogs, successor,
               QStringLiteral("Its replicas find their position sooner in a new binary log."), OnFailure::Continue)
@@ -136,6 +133,11 @@ void writePreparation(PlanWriter &stages, const Handover &h)
     stages.stage(QStringLiteral("Hooks before the switchover"));
     stages.hooks(QStringLiteral("OnFailureDetectionProcesses"), QStringLiteral("The master is going to change."),
                  OnFailure::Continue);
+    // After all that may refuse, because a rollback does not bring the downtime back.
+    stages.stage(QStringLiteral("End its downtime"));
+    stages.step(StepKind::EndDowntime, successor,
+                QStringLiteral("A downtime would keep Baton from replacing the new master if it fails."),
+                OnFailure::Continue);
 }
 
 /// How many replicas acknowledge the successor's commits, by the topology as it is planned so far.
@@ -419,6 +421,9 @@ void describeSwitch(Plan &plan, const Handover &h)
     if (isInDrain(*h.successor))
         plan.warn(u"drained-candidate", QStringLiteral("%1 is drained, and somebody may switch it off at any moment"),
                   {h.successor->key().toString()});
+    if (const Marks &marks = h.successor->marks; marks.downtime && hasOwnDowntime(marks))
+        plan.warn(u"ends-downtime", QStringLiteral("%1 is in a downtime of %2 (%3), which the switchover ends"),
+                  {h.successor->key().toString(), marks.downtime->owner, marks.downtime->reason});
     if (h.forced && !h.successor->instance.gtidErrant.isEmpty() && !h.successor->instance.version.isMariaDb())
         plan.warn(u"errant-candidate", QStringLiteral("%1 has transactions of its own, which go to every server: %2"),
                   {h.successor->key().toString(), h.successor->instance.gtidErrant});

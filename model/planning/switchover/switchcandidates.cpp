@@ -86,6 +86,10 @@ Result<ServerPtr> chooseSwitchCandidate(const QList<Candidate> &ranked, const Se
             : obstacleToSwitchover(candidate, policy, isForced(order));
         if (obstacle.isEmpty() && chooses && isInDrain(*candidate.server))
             obstacle = QStringLiteral("it is drained");
+        if (const Marks &marks = candidate.server->marks;
+            obstacle.isEmpty() && chooses && marks.downtime && hasOwnDowntime(marks))
+            obstacle = QStringLiteral("it is in a downtime of %1 (%2); end that, or name it as the new master")
+                           .arg(marks.downtime->owner, marks.downtime->reason);
         if (obstacle.isEmpty())
             return candidate.server;
         obstacles << QStringLiteral("%1 cannot take over from %2: %3").arg(key.toString(), old, obstacle);

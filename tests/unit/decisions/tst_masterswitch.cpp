@@ -75,15 +75,19 @@ private Q_SLOTS:
                  (QStringList{u"Stop IO threads: stop-receiver b, stop-receiver c"_s,
                               u"Wait for the new source: await-received b -> a, await-received c -> a"_s,
                               u"Move: point-to b -> a, point-to c -> a"_s,
-                              u"Prepare the new master: end-downtime a, flush-logs a"_s,
+                              u"Prepare the new master: flush-logs a"_s,
                               u"Catch up while writes go on: align a -> m"_s,
                               u"Wait for open transactions: await-writers m"_s,
                               u"Catch up while writes go on: align a -> m"_s,
                               u"Hooks before the switchover: run-hooks PreGracefulTakeoverProcesses"_s,
                               u"Hooks before the switchover: run-hooks OnFailureDetectionProcesses"_s,
-                              u"Stop writes: set-read-only m -> a"_s, u"Catch up: align a -> m"_s,
-                              u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s, u"Promote!: set-writeable a"_s,
-                              u"Attach as a replica: attach m -> a"_s, u"Reset replication: reset-replication a"_s,
+                              u"End its downtime: end-downtime a"_s,
+                              u"Stop writes: set-read-only m -> a"_s,
+                              u"Catch up: align a -> m"_s,
+                              u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s,
+                              u"Promote!: set-writeable a"_s,
+                              u"Attach as a replica: attach m -> a"_s,
+                              u"Reset replication: reset-replication a"_s,
                               u"Move the alias: rename-cluster m -> a"_s,
                               u"Hooks after the switchover: run-hooks PostMasterFailoverProcesses"_s,
                               u"Hooks after the switchover: run-hooks PostFailoverProcesses"_s,
@@ -116,8 +120,8 @@ private Q_SLOTS:
         live(fleet);
         const QStringList proxies{u"a proxy"_s};
         const Plan plan = withHeldTraffic(*switched(fleet, a), proxies, Policy());
-        QCOMPARE(stagesOf(plan).mid(8, 8),
-                 (QStringList{u"Catch up while writes go on: align a -> m"_s, u"Hold traffic: hold-traffic m"_s,
+        QCOMPARE(stagesOf(plan).mid(9, 8),
+                 (QStringList{u"End its downtime: end-downtime a"_s, u"Hold traffic: hold-traffic m"_s,
                               u"Stop writes: set-read-only m -> a"_s, u"Catch up: align a -> m"_s,
                               u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s, u"Promote!: set-writeable a"_s,
                               u"Release traffic: release-traffic a"_s, u"Attach as a replica: attach m -> a"_s}));
@@ -297,6 +301,18 @@ private Q_SLOTS:
         const Result<Plan> best = switched(fleet, {});
         QVERIFY(best.ok());
         QCOMPARE(best->order.destination, best->successor);
+    }
+
+    void aCandidateInDowntimeMustBeNamed()
+    {
+        FleetBuilder fleet;
+        live(fleet);
+        for (const QString &name : {a, b, c})
+            fleet.find(name).downtimed();
+        const Result<Plan> chosen = switched(fleet, {});
+        QVERIFY(!chosen && chosen.error().message.contains(u"it is in a downtime of dba (backup)"));
+        QCOMPARE(switched(fleet, a).valueOr({}).warnings,
+                 {u"a:3306 is in a downtime of dba (backup), which the switchover ends"_s});
     }
 
     void aSiblingInDowntimeMayBeLeftBehind()
