@@ -433,7 +433,8 @@ std::vector<CommandSection> commandRows() // NOLINT(readability-function-size): 
            {kPlan, kConfirmJob, kDrainServer, kDrainHost, kDrainSite, {"reason", "why"}, {"owner", "the user when not given"},
             {"expect", "it warns when it has lasted longer; 1d when not given"}, {"parallel", "how many clusters move at once; 1 when not given"},
             kAllowUnprotectedQuery}, Response, "Drain", "Prepare a server, a host or a data centre for being switched off"},
-          {Id::Undrain, "undrain", Write, Leader, {"/api/undrain"}, {kPlan, kDrainServer, kDrainHost, kDrainSite, {"owner", "the user when not given"}},
+          {Id::Undrain, "undrain", Write, Leader, {"/api/undrain"}, {kPlan, kDrainServer, kDrainHost, kDrainSite, {"owner", "the user when not given"},
+           {"drained-by", "whose drain to end; when not given, that of owner, or else the only one"}},
            Response, "Drain", "End a drain"}}},
     }},
     {"Raft", {

@@ -205,6 +205,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
         "If the master fails just then, the failover may be refused or lose commits."},
     {u"drain-starts-writable", u"%1 starts writable. Set read_only=ON in its my.cnf before you restart it."},
     {u"drain-unplaced-nodes", u"Baton does not know the data centre of its own hosts %1, and assumes that they stay up."},
+    {u"drain-shared", u"There is also a drain of %1 by %2 (%3). Its servers stay drained until `baton undrain %4` has ended it."},
     {u"drain-backend", u"%1 holds Baton's backend. Move the backend first."},
     {u"drain-other-writer", u"%1 is a co-master, or a replica that applications write to. Move its writes and its replicas by hand."},
     {u"drain-group-writer", u"%1 is the writer of its group, which Baton does not move. Make another member the primary."},

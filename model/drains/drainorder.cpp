@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/drains/drainorder.h"
 
+#include "model/jobs/job.h"
+#include "model/text/quotedtext.h"
+
 #include <QCryptographicHash>
 #include <algorithm>
 
@@ -21,17 +24,36 @@ static void noteUnplacedHosts(DrainStatus &preview, const BatonHosts &baton)
         preview.notes.append({u"drain-unplaced-nodes", {names.join(u", ")}});
 }
 
+QString shellArguments(const Drain &drain)
+{
+    return shellArguments(drain.selection) + u" --owner "_s + shellWord(drain.owner);
+}
+
+QList<Wording> overlappingDrains(const Drain &drain, const QList<Drain> &all, const FleetSnapshot &fleet)
+{
+    const QSet<InstanceKey> selected = selectedServers(drain.selection, fleet);
+    QList<Wording> notes;
+    for (const Drain &other : all) {
+        if (other.id != drain.id && other.isInForce()
+            && (other.selection == drain.selection || selected.intersects(selectedServers(other.selection, fleet))))
+            notes.append({u"drain-shared",
+                          {titleOf(other.selection), authorText(other.owner), other.reason, shellArguments(other)}});
+    }
+    return notes;
+}
+
 DrainStatus previewDrain(Drain ordered, const QList<Drain> &all, const FleetSnapshot &fleet, const Policy &policy,
                          const BatonHosts &baton)
 {
     ordered.id = all.isEmpty() ? 1 : all.last().id + 1;
     for (const Drain &same : all) {
-        if (same.selection != ordered.selection || !same.isInForce())
+        if (same.selection != ordered.selection || same.owner != ordered.owner || !same.isInForce())
             continue;
         ordered.id = same.id;
         ordered.servers = same.servers;
     }
     DrainStatus preview{.drain = ordered, .why = obstacleInBaton(ordered, all, baton)};
+    preview.notes = overlappingDrains(ordered, all, fleet);
     noteUnplacedHosts(preview, baton);
     const QSet<InstanceKey> off = serversGoingOff(ordered, all, fleet);
     for (const ConcernedCluster &concerned : concernedClusters(ordered.selection, fleet)) {

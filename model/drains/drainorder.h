@@ -9,9 +9,14 @@
 namespace baton {
 
 /// The ordered drain with what it would do in each cluster, and with the consents that it gets if it is confirmed. It takes the place of
-/// one in `all` with the same selection. `ordered` has no id and no servers.
+/// one in `all` with the same selection and owner. `ordered` has no id and no servers.
 DrainStatus previewDrain(Drain ordered, const QList<Drain> &all, const FleetSnapshot &fleet, const Policy &policy,
                          const BatonHosts &baton);
+
+/// A note on each other drain in force that has some of its servers.
+QList<Wording> overlappingDrains(const Drain &drain, const QList<Drain> &all, const FleetSnapshot &fleet);
+/// What names that drain after `baton drain` or `baton undrain`, whoever runs the command.
+QString shellArguments(const Drain &drain);
 
 /// The clusters of that preview that lose their protection or their last candidate, and for which no drain has a consent yet.
 QStringList clustersLackingConsent(const DrainStatus &preview, const QList<Drain> &all);

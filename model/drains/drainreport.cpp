@@ -131,6 +131,7 @@ QJsonObject toJson(const DrainStatus &status, Wall now)
             {u"isInForce"_s, drain.isInForce()},
             {u"isOverdue"_s, drain.isOverdue(now)},
             {u"why"_s, wordingJson(status.why)},
+            {u"notes"_s, arrayOf(status.notes, wordingJson)},
             {u"leftUndone"_s, drain.leftUndone},
             {u"clusters"_s, arrayOf(status.clusters, drainedClusterJson)},
             {u"line"_s, drainLine(status)},
@@ -146,7 +147,6 @@ QJsonObject drainPreviewJson(const DrainStatus &preview, const QStringList &lack
     const bool movesMaster = std::ranges::any_of(preview.drain.servers, &DrainedServer::mayMove);
     const Wording danger{!lackingConsent.isEmpty() ? u"ends-protection" : movesMaster ? u"stops-writes" : u""};
     json.insert(u"hash", hashOf(preview));
-    json.insert(u"notes", arrayOf(preview.notes, wordingJson));
     json.insert(u"unprotected", QJsonArray::fromStringList(lackingConsent));
     json.insert(u"danger", dangerJson(danger, preview.drain.selection.name));
     json.insert(u"text", previewText(preview));
@@ -158,7 +158,7 @@ QHash<QString, QList<ClusterProblem>> drainProblems(const QList<DrainStatus> &dr
     QHash<QString, QList<ClusterProblem>> problems;
     for (const DrainStatus &status : drains) {
         const Drain &drain = status.drain;
-        const QString name = drain.selection.name, arguments = shellArguments(drain.selection);
+        const QString name = drain.selection.name, arguments = shellArguments(drain);
         for (const DrainedCluster &cluster : drain.ended == Wall{} ? status.clusters : QList<DrainedCluster>()) {
             const bool isBlocked = cluster.state == DrainState::Blocked;
             if (isBlocked || (status.state == DrainState::Blocked && !status.why.code.isEmpty()))
@@ -191,7 +191,7 @@ QList<DrainTrouble> drainTroubles(const QList<DrainStatus> &drains, Wall now)
         else if (drain.isOverdue(now))
             overdue.append({u"overdue"_s,
                             toText(Wording{u"drain-overdue", {title, toHumanText(drain.expected)}}) + u' '
-                                + toText(Wording{u"end-or-extend-drain", {shellArguments(drain.selection)}})});
+                                + toText(Wording{u"end-or-extend-drain", {shellArguments(drain)}})});
     }
     return unsafe + stopped + overdue;
 }

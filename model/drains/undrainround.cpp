@@ -132,7 +132,11 @@ DrainStatus nextUndrainRound(const DrainStatus &before, const DrainView &view)
         status.clusters << cluster;
     }
     for (const BatonHost &node : view.baton.nodes) {
-        if (!node.responds && status.drain.wasSafe && isSelected(status.drain.selection, node)) {
+        const auto hasIt = [&node](const Drain &other) {
+            return other.isInForce() && isSelected(other.selection, node);
+        };
+        if (!node.responds && status.drain.wasSafe && isSelected(status.drain.selection, node)
+            && std::ranges::none_of(view.drains, hasIt)) {
             status.why = {u"undrain-node", {node.names.first()}};
             status.state = DrainState::Working;
             left << toText(status.why);

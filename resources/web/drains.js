@@ -39,7 +39,7 @@ const drainCard = (context, drain) => h('div.card', [
   note(`${drain.owner}: ${drain.reason}`),
   drain.why && h('p', wordingText(drain.why)),
   ...drain.clusters.map(part => part.why && part.why.code !== 'drain-queued' && h('p', `${part.cluster}: ${wordingText(part.why)}`)),
-  drain.isInForce && h('div.row', actionButton(context, { kind: 'end-drain', subject: drain.name, target: [drain.kind, drain.name] })),
+  drain.isInForce && h('div.row', actionButton(context, { kind: 'end-drain', subject: drain.name, target: [drain.kind, drain.name, drain.owner] })),
 ]);
 
 /** @param {Context} context @param {string} title the cluster's alias, or else its name */

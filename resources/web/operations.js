@@ -95,7 +95,7 @@ const OPERATIONS = {
     path: ({ target }) => `drain${query({ 'server': target.join(':'), 'allow-unprotected': '1' })}`,
   }),
   'undrain': () => undraining(target => ({ server: target.join(':') })),
-  'end-drain': () => undraining(([kind, name]) => ({ [kind]: String(name) })),
+  'end-drain': () => undraining(([kind, name, drainedBy]) => ({ [kind]: String(name), 'drained-by': String(drainedBy) })),
   'begin-maintenance': () => ({
     title: t('Begin maintenance'),
     note: t('This locks the server against other operations for ten minutes.'),

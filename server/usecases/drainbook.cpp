@@ -133,13 +133,17 @@ Result<DrainStatus> DrainBook::submit(const Drain &ordered, bool allowsUnprotect
     const Drain &drain = planned.drain;
     QList<DrainStatus> drains = m_drains;
     drains.removeIf([&](const DrainStatus &one) {
-        return one.drain.selection == drain.selection
+        return one.drain.id == drain.id || (one.drain.selection == drain.selection && !one.drain.isInForce())
             || (one.drain.ended != Wall{} && one.drain.ended < drain.began - kEndedDrainStays);
     });
     if (std::ranges::count(drains, Wall{}, [](const DrainStatus &one) { return one.drain.ended; }) >= kMostDrains)
         return cannotPlan(u"too-many-drains",
                           u"%1 drains are open, which is the limit; drain a host or a data centre instead"_s,
                           {QString::number(kMostDrains)});
+    for (DrainStatus &other : drains) {
+        if (other.drain.selection == drain.selection) // anybody may repeat a drain to let it go on
+            other.drain.stop.clear();
+    }
     drains.append({drain});
     std::ranges::sort(drains, {}, [](const DrainStatus &one) { return one.drain.id; });
     BATON_CHECK(store(drains));
@@ -147,39 +151,56 @@ Result<DrainStatus> DrainBook::submit(const Drain &ordered, bool allowsUnprotect
     return DrainStatus{drain};
 }
 
-Result<qsizetype> DrainBook::indexToUndrain(const DrainSelection &typed) const
+Result<qsizetype> DrainBook::indexToUndrain(const DrainSelection &typed, const QString &by, const QString &owner) const
 {
     const FleetPtr fleet = m_parts.fleet();
     // Its servers may have been forgotten since.
     const DrainSelection meant = resolveSelection(typed, *fleet, m_parts.batonHosts()).valueOr(typed);
     const QSet<InstanceKey> selected = selectedServers(meant, *fleet);
-    QStringList others;
-    qsizetype found = -1;
+    QStringList commands; // for all drains in force that have its servers
+    QList<qsizetype> inForce;
+    qsizetype own = -1, ended = -1;
     for (qsizetype i = 0; i < m_drains.size(); ++i) {
         const Drain &drain = m_drains.at(i).drain;
+        const bool isSame = drain.selection == typed || drain.selection == meant;
+        if (drain.isInForce() && (isSame || selected.intersects(selectedServers(drain.selection, *fleet))))
+            commands << u"baton undrain "_s + shellArguments(drain);
         const bool isRecent = drain.ended == Wall{} || m_parts.clock.wall() - drain.ended < kEndedDrainStays;
-        if (isRecent && (drain.selection == typed || drain.selection == meant))
-            found = i;
-        else if (drain.isInForce() && selected.intersects(selectedServers(drain.selection, *fleet)))
-            others << u"baton undrain "_s + shellArguments(drain.selection);
+        if (!isSame || !isRecent || (!owner.isEmpty() && drain.owner != owner))
+            continue;
+        if (drain.owner == by)
+            own = i;
+        if (drain.isInForce())
+            inForce << i;
+        else
+            ended = i;
     }
-    if (found >= 0 && (m_drains.at(found).drain.isInForce() || others.isEmpty()))
-        return found;
+    if (!inForce.isEmpty() && (own >= 0 || inForce.size() == 1))
+        return own >= 0 ? own : inForce.first(); // also if it has ended, or a repetition would end a colleague's
+    if (!inForce.isEmpty())
+        return Error{
+            ErrorCode::Conflict,
+            u"%1 has several drains, and none is yours; choose one: %2"_s.arg(titleOf(meant), commands.join(u", "))};
+    if (ended >= 0 && (commands.isEmpty() || !owner.isEmpty()))
+        return ended;
     return Error{ErrorCode::NotFound,
-                 u"there is no drain of %1; %2"_s.arg(titleOf(meant),
-                                                      others.isEmpty()
-                                                          ? u"baton drains lists them"_s
-                                                          : u"another one has its servers: "_s + others.join(u", "))}
+                 u"there is no drain of %1%2; %3"_s.arg(titleOf(meant), owner.isEmpty() ? QString() : u" by "_s + owner,
+                                                        commands.isEmpty() ? u"baton drains lists them"_s
+                                                                           : u"another one has its servers: "_s
+                                                                + commands.join(u", "))}
         .because(u"no-drain", {meant.name});
 }
 
-Result<DrainStatus> DrainBook::undrain(const DrainSelection &typed, const QString &by, bool isPreview)
+Result<DrainStatus> DrainBook::undrain(const DrainSelection &typed, const QString &by, bool isPreview,
+                                       const QString &owner)
 {
     const std::lock_guard lock(m_mutex);
     BATON_CHECK(load());
-    BATON_TRY(index, indexToUndrain(typed));
+    BATON_TRY(index, indexToUndrain(typed, by, owner));
     QList<DrainStatus> drains = m_drains;
     Drain drain = drains.at(index).drain;
+    if (isPreview)
+        drains[index].notes = overlappingDrains(drain, storedPartsOf(drains), *m_parts.fleet());
     if (isPreview || (!drain.isInForce() && drain.leftUndone.isEmpty()))
         return drains.at(index);
     if (drain.ended != Wall{})

@@ -43,8 +43,9 @@ public:
     Result<QJsonObject> preview(const Drain &ordered);
     /// Ordering a drain again lets it go on after a stop, and renews its consents. `confirmed`: the hash of a preview, or empty.
     Result<DrainStatus> submit(const Drain &ordered, bool allowsUnprotected, const QString &confirmed);
-    /// A repetition gives the same drain again.
-    Result<DrainStatus> undrain(const DrainSelection &typed, const QString &by, bool isPreview);
+    /// Ends the drain of `owner`. Without one, it ends that of `by`, or else the only one. A repetition gives the same drain again.
+    Result<DrainStatus> undrain(const DrainSelection &typed, const QString &by, bool isPreview,
+                                const QString &owner = {});
     /// Stores what `change` makes of the drains. It must not add or remove any.
     Status update(const std::function<void(QList<DrainStatus> &)> &change);
 
@@ -52,7 +53,7 @@ private:
     Status load();
     Result<DrainStatus> plan(Drain ordered) const;
     void addWarningsOfServers(DrainedCluster &cluster) const;
-    Result<qsizetype> indexToUndrain(const DrainSelection &typed) const;
+    Result<qsizetype> indexToUndrain(const DrainSelection &typed, const QString &by, const QString &owner) const;
     Status store(const QList<DrainStatus> &drains);
     void audit(const Drain &drain, const QString &type, const QString &text);
 

@@ -87,8 +87,8 @@ void answerUndrain(const HandlerParts &parts, const ApiRequest &request, const R
         return responder.answer(errorReply(selection.error()));
     answerWithDrain(parts, responder,
                     [&ports = parts.ports, selection = *selection, isPreview = wantsPlan(request),
-                     by = drainOwnerOf(request)]() -> Result<QJsonObject> {
-                        BATON_TRY(status, ports.drains->undrain(selection, by, isPreview));
+                     by = drainOwnerOf(request), owner = request.query(u"drained-by"_s)]() -> Result<QJsonObject> {
+                        BATON_TRY(status, ports.drains->undrain(selection, by, isPreview, owner));
                         return toJson(status, ports.clock.wall());
                     });
 }

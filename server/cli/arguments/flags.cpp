@@ -96,6 +96,7 @@ const QList<FlagSpec> &verbFlagSpecs()
         {"expect", &A::expected, "warn when it has lasted longer: 30m, 2h (1d)"},
         {"parallel", &A::parallel, "how many clusters move at once (1)"},
         {"reason", &A::reason, "why; others see it in baton status"},
+        {"owner", &A::owner, "whose drain it is; by default yours"},
         {"duration", &A::duration, "how long: 30m, 2h, 1d"},
         {"admin-user", &A::adminUser, "an administrator of all servers (root)"},
         {"admin-password-file", &A::adminPasswordFile,

@@ -4,6 +4,7 @@
 #include "server/cli/verbs/service.h"
 #include "server/core/systemuser.h"
 
+#include <QJsonArray>
 #include <thread>
 
 namespace baton::verbs {
@@ -27,13 +28,17 @@ Status checkSelection(Call &call)
                             QString::fromLatin1(call.spec.name)));
 }
 
+QString callingUser()
+{
+    return invokingUser().isEmpty() ? systemUser() : invokingUser();
+}
+
 /// The verb's endpoint, with the selection and the owner.
-Result<QString> drainRequest(Service &service, const Call &call)
+Result<QString> drainRequest(Service &service, const Call &call, const QString &owner)
 {
     BATON_TRY(server, call.operand().isEmpty() ? Result(QString()) : service.serverNamed(call.operand()));
     const QString query = queryItem(u"server"_s, server) + queryItem(u"host"_s, call.arguments.drainedHost)
-        + queryItem(u"data-center"_s, call.arguments.dataCenter)
-        + queryItem(u"owner"_s, invokingUser().isEmpty() ? systemUser() : invokingUser());
+        + queryItem(u"data-center"_s, call.arguments.dataCenter) + queryItem(u"owner"_s, owner);
     return QString::fromLatin1(call.spec.name) + u'?' + query.mid(1);
 }
 
@@ -82,7 +87,7 @@ Result<int> drain(Call &call)
     const Arguments &arguments = call.arguments;
     BATON_CHECK(checkSelection(call));
     BATON_TRY(service, Service::find(call));
-    BATON_TRY(request, drainRequest(service, call));
+    BATON_TRY(request, drainRequest(service, call, arguments.owner.isEmpty() ? callingUser() : arguments.owner));
     request += queryItem(u"reason"_s, arguments.reason) + queryItem(u"expect"_s, arguments.expected)
         + queryItem(u"parallel"_s, arguments.parallel)
         + (arguments.allowsUnprotected ? u"&allow-unprotected=1"_s : QString());
@@ -118,12 +123,17 @@ Result<int> undrain(Call &call)
 {
     BATON_CHECK(checkSelection(call));
     BATON_TRY(service, Service::find(call));
-    BATON_TRY(request, drainRequest(service, call));
+    BATON_TRY(request, drainRequest(service, call, callingUser()));
+    request += queryItem(u"drained-by"_s, call.arguments.owner);
     BATON_TRY(previewed, service.post(request + u"&plan=1"_s, false));
     call.json.insert(u"plan", previewed[u"Details"]);
     const QJsonValue drain = previewed[u"Details"];
     call.say(u"This ends the drain of %1 (%2)."_s.arg(drain[u"name"].toString(), drain[u"reason"].toString()));
-    call.say(u"Its servers will serve again once they have caught up. No master moves back."_s);
+    const QJsonArray others = drain[u"notes"].toArray();
+    for (const QJsonValue other : others)
+        call.say(other[u"text"].toString());
+    if (others.isEmpty())
+        call.say(u"Its servers will serve again once they have caught up. No master moves back."_s);
     if (call.arguments.dryRun)
         return kExitDone;
     BATON_CHECK(call.confirm());

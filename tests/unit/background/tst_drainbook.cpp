@@ -174,9 +174,31 @@ private Q_SLOTS:
         QCOMPARE(drains.drain(u"a"_s), QString());
         QCOMPARE(drains.undrain(u"b"_s), u"there is no drain of host b; baton drains lists them"_s);
         QCOMPARE(drains.undrain(u"a:3306"_s),
-                 u"there is no drain of a:3306; another one has its servers: baton undrain --host a"_s);
+                 u"there is no drain of a:3306; another one has its servers: baton undrain --host a --owner anna"_s);
         QCOMPARE(drains.undrain(u"A"_s, true), QString());
         QCOMPARE(drains.list(), u"1 a:3306 returning, 2 a draining"_s);
+    }
+
+    void eachOwnerHasADrainOfTheSameServer()
+    {
+        StoredDrains drains;
+        Drain second = StoredDrains::drainOf(u"a"_s);
+        second.owner = u"bob"_s;
+        QCOMPARE(drains.drain(u"a"_s), QString());
+        VERIFY_OK(drains.book.update([](QList<DrainStatus> &all) { all[0].drain.stop = u"It failed."_s; }));
+        QVERIFY(drains.book.preview(second)->value(u"text").toString().contains(u"a drain of host a by anna (kernel)"));
+        VERIFY_OK(drains.book.submit(second, false, {}));
+        QCOMPARE(drains.book.held().first().drain.stop, QString());
+        QCOMPARE(drains.book.undrain(second.selection, u"carl"_s, false).error().message,
+                 u"host a has several drains, and none is yours; choose one: baton undrain --host a --owner anna, "
+                 "baton undrain --host a --owner bob"_s);
+        QCOMPARE(drains.book.undrain(second.selection, u"bob"_s, true)->notes.value(0).args.value(1), u"anna"_s);
+        for (int repetition = 0; repetition < 2; ++repetition) {
+            QCOMPARE(drains.undrain(u"a"_s), QString());
+            QCOMPARE(drains.list(), u"1 a draining, 2 a returning"_s);
+        }
+        VERIFY_OK(drains.book.undrain(second.selection, u"bob"_s, false, u"anna"_s));
+        QCOMPARE(listOfNextLeader(drains), u"1 a returning, 2 a returning"_s);
     }
 
     void anUndrainCanBeRepeatedUnlessItHasLeftSomethingUndone()

@@ -77,6 +77,8 @@ private Q_SLOTS:
             << "drain?host=db1&owner=anna&reason=a%26b&expect=2h&confirm=shown";
         QTest::newRow("drain --data-center east --parallel 3")
             << "drain?data-center=east&owner=anna&parallel=3&confirm=shown";
+        QTest::newRow("drain db1 --owner bob") << "drain?server=db1:3306&owner=bob&confirm=shown";
+        QTest::newRow("undrain db1 --owner bob") << "undrain?server=db1:3306&owner=anna&drained-by=bob";
         QTest::newRow("undrain db1") << "undrain?server=db1:3306&owner=anna";
         QTest::newRow("undrain --host db1") << "undrain?host=db1&owner=anna";
     }

@@ -95,7 +95,7 @@ constexpr auto kDrainForecasts = std::to_array<DrainCase>({
      [](DrainedShop &s) { s.fleet.find(b).downtimed(); s.is(a).replication.sqlDelay = 3600; }},
     {"an earlier drain counts", "main; drain-no-candidate m; needs consent", [](DrainedShop &s) { s.addDrain(1, b); }},
     {"an undrained one does not", "main", [](DrainedShop &s) { s.addDrain(1, b); s.others[0].undrained = s.view.now; }},
-    {"a later one does not", "main", [](DrainedShop &s) { s.addDrain(1, a); s.addDrain(2, b); }},
+    {"a later one does not", "main", [](DrainedShop &s) { s.addDrain(1, a); s.others[0].owner = s.drain.owner; s.addDrain(2, b); }},
     {"a safe server counts", "main; drain-no-candidate m; needs consent", [](DrainedShop &s) { s.tag(b, DrainPhase::Safe); }},
 
     {"lossless", "main; drain-my-cnf a rpl_semi_sync_slave_enabled", [](DrainedShop &s) { s.protect(); }},

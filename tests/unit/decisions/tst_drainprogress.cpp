@@ -252,6 +252,7 @@ constexpr auto kUndrainWaits = std::to_array<DrainCase>({
     {"it is no reader yet", "returning; [undrain-reader a]", [](DrainedShop &s) { publishAsReader(s, false); }},
     {"it is one", "ended; [done]", [](DrainedShop &s) { publishAsReader(s, true); }},
     {"its node is not back", "returning; undrain-node a; [done]", [](DrainedShop &s) { s.view.baton.nodes = {{{a}, a, false}}; }},
+    {"a colleague has drained it too", "ended; [done]", [](DrainedShop &s) { s.view.baton.nodes = {{{a}, a, false}}; s.addDrain(1, a); }},
     {"another node is not", "ended; [done]", [](DrainedShop &s) { s.view.baton.nodes = {{{a}}, {{b}, b, false}}; }},
     {"an unknown data centre does not matter", "ended; [done]", [](DrainedShop &s) { s.selectEast({a}); s.addWiki(m); }},
 });

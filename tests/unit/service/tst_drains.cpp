@@ -294,6 +294,21 @@ private Q_SLOTS:
         QCOMPARE(site.pages(), QStringList());
     }
 
+    void aServerStaysDrainedUntilEachOwnerHasUndrainedIt()
+    {
+        DrainSite site(u"e1 e2 e3"_s);
+        Drain second = DrainSite::orderOf(u"e1"_s);
+        second.owner = u"bob"_s;
+        QVERIFY(site.book().submit(DrainSite::orderOf(u"e1"_s), false, {}).ok());
+        QVERIFY(site.book().submit(second, false, {}).ok());
+        QCOMPARE(site.outcome(u"e1"_s), u"safe"_s);
+        QVERIFY(survives(site, u"e2"_s, u"e1"_s));
+        QCOMPARE(site.undrain(u"e1"_s), u"ended"_s);
+        VirtualTime::pass(60s);
+        QCOMPARE(drainLine(site.book().held().last()), u"Drain of e1:3306 by bob (kernel): safe to switch off."_s);
+        QCOMPARE(site.pages(), QStringList());
+    }
+
     void strictGivesUpNoProtection()
     {
         DrainSite site(u"e1 e2"_s, DurabilityPolicy::Strict);
