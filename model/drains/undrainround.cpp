@@ -3,7 +3,9 @@
 #include "model/drains/drainround.h"
 
 #include "model/assessment/problemrules.h"
+#include "model/drains/drainhealth.h"
 #include "model/drains/draintags.h"
+#include "model/drains/drainwork.h"
 #include "model/durability/eligibility.h"
 #include "model/publishing/readers.h"
 #include "model/readiness/protection.h"
@@ -18,6 +20,21 @@ namespace {
 
 /// Baton's own repairs get this long, before a server that does not replicate counts as blocked.
 constexpr Duration kTimeForRepair = 20s;
+
+/// What Baton does or has yet to do for the server. Its threads may run meanwhile, as below a master that has been replaced.
+Wording awaitOwnWork(const ServerPtr &server, const DrainView &view)
+{
+    if (Wording rebuild = rebuildWith({server->key()}, view.plans); rebuild.code == u"rebuild-running")
+        return rebuild;
+    if (isInShortPlan({server->key()}, view.plans))
+        return {u"drain-busy"};
+    const std::optional<Explanation::Repair> repair =
+        server->observation.valid() ? pendingRepairOf(server, view.fleet, view.rules.policy) : std::nullopt;
+    if (!repair || repair->problem.isEmpty())
+        return {};
+    return repair->obstacle.isEmpty() ? Wording{u"repair-pending", {server->key().toString(), repair->problem}}
+                                      : Wording{u"remedy", {repair->problem + u' ' + repair->obstacle}};
+}
 
 Wording awaitReplication(const Cluster &cluster, const Server &server, const DrainView &view, DrainStatus &status)
 {
@@ -93,7 +110,9 @@ Wording awaitReturn(const ConcernedCluster &concerned, const DrainView &view, Dr
                 continue;
             return {u"drain-queued"}; // its tag is about to change
         }
-        Wording awaited = awaitReplication(*concerned.cluster, *server, view, status);
+        Wording awaited = awaitOwnWork(server, view);
+        if (awaited.code.isEmpty())
+            awaited = awaitReplication(*concerned.cluster, *server, view, status);
         // One that was never called safe has not been switched off for this drain.
         if (!awaited.code.isEmpty() && !isExcusedByDrain(*server))
             continue;

@@ -195,6 +195,39 @@ private Q_SLOTS:
         QVERIFY(site.service->watch.fleet()->find({first, 3306})->marks.tags.isEmpty());
     }
 
+    void anUndrainWaitsForAReplicaThatHasMissedAFailover_data()
+    {
+        QTest::addColumn<bool>("isOldMasterBack");
+        QTest::addColumn<int>("delayMs");
+        for (const int delay : {0, 1500, 4000}) {
+            QTest::addRow("the old master is down, after %d ms", delay) << false << delay;
+            QTest::addRow("the old master is back, after %d ms", delay) << true << delay;
+        }
+    }
+    void anUndrainWaitsForAReplicaThatHasMissedAFailover()
+    {
+        QFETCH(bool, isOldMasterBack);
+        QFETCH(int, delayMs);
+        DrainSite site(u"e1 e2 e3 e4"_s);
+        QCOMPARE(site.drain(u"e4"_s), u"safe"_s);
+        QVERIFY(survives(site, u"e1"_s, u"e4"_s));
+        site.servers.kill(u"e1"_s);
+        QVERIFY(site.service->until([&] { return site.servers.picture().contains(u"e2*"); }));
+        if (isOldMasterBack)
+            site.servers.start(u"e1"_s);
+        VirtualTime::pass(60s);
+        const QStringList pages = site.pages();
+        site.servers.start(u"e4"_s);
+        VirtualTime::pass(delayMs * 1ms);
+        QVERIFY(site.book().undrain(DrainSite::selectionOf(u"e4"_s), u"ann"_s, false).ok());
+        QVERIFY(site.service->until([&] { return stateText(site.statusOf(u"e4"_s)) != u"returning"; }));
+        QCOMPARE(stateText(site.statusOf(u"e4"_s)) + site.statusOf(u"e4"_s).drain.leftUndone, u"ended"_s);
+        QVERIFY2(site.servers.picture().contains(u" e4<e2"), qPrintable(site.service->described()));
+        QVERIFY(readersOf(site, u"e2"_s).contains(u"e4"));
+        VirtualTime::pass(60s);
+        QCOMPARE(site.pages(), pages);
+    }
+
     void anUndrainTellsOfRowsThatTheOldMasterTookAtItsRestart()
     {
         DrainSite site(u"e1 e2 e3"_s, DurabilityPolicy::Unmanaged);
