@@ -36,11 +36,14 @@ static void beginMaintenance(const HandlerParts &parts, const ApiRequest &reques
     const auto key = serverNamed(parts, request);
     if (!key)
         return responder.answer(errorReply(key.error()));
+    const auto duration = parseSimpleDuration(request.query(QStringLiteral("duration")));
+    if (!duration)
+        return responder.answer(errorReply(duration.error()));
     const QString owner = request.value("owner");
     const QString by = request.user().isEmpty() ? owner : request.user();
     parts.work.ask<qint64>(
-        [&marking = parts.marking, key = *key, by, owner, reason = request.value("reason")] {
-            return marking.beginMaintenance(by, key, owner, reason, Duration::zero());
+        [&marking = parts.marking, key = *key, by, owner, reason = request.value("reason"), duration = *duration] {
+            return marking.beginMaintenance(by, key, owner, reason, duration);
         },
         [responder, key = *key, warning = unknownNote(*parts.fleet.fleet(), *key)](const Result<qint64> &begun) {
             if (!begun) // upstream's answer has the id, which is 0 then

@@ -44,6 +44,12 @@ class Draining(WithVerbs):
         self.await_set("n2", "n1", "n3")
         self.assertEqual(len(self.baton.recoveries()), 1)
 
+    def test_a_maintenance_ends_after_its_duration(self):
+        replica = self.sb.nodes[1].address
+        self.assertIn("soon", self.verb(1, "begin-maintenance", replica, "--reason", "disk", "--duration", "soon"))
+        self.verb(0, "begin-maintenance", replica, "--reason", "disk", "--duration", "1s")
+        self.wait(lambda: replica not in self.verb(0, "in-maintenance", replica), LIMIT, "the lock has not expired")
+
     def test_commands_doctor_and_report_take_their_subject_as_a_word(self):
         replica = self.sb.nodes[1].address
         self.verb(0, "begin-downtime", replica, "--owner", "anna", "--reason", "disk", "--duration", "1h")
