@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/tools/reportcommand.h"
 
+#include "model/drains/drainforecast.h"
 #include "model/jobs/job.h"
 #include "model/json/jsontext.h"
 #include "model/planning/changes/changetext.h"
@@ -247,6 +248,25 @@ Result<QString> jobsText(Database &database, const Cluster &cluster)
     return texts.isEmpty() ? QString() : u"## Open jobs\n\n"_s + block(texts.join(u'\n'));
 }
 
+/// The cluster's drains that have not ended. Only the leader knows whether one is safe now.
+Result<QString> drainsText(Database &database, const Cluster &cluster, const FleetSnapshot &fleet)
+{
+    BATON_TRY(stored, KeyValueTable(database).valuesUnder(kDrainsUnder.toString()));
+    const auto isThisCluster = [&cluster](const ConcernedCluster &one) { return one.cluster->name == cluster.name; };
+    QStringList lines;
+    for (const Drain &drain : drainsFrom(kDrainsUnder, stored)) {
+        if (drain.ended != Wall{} || std::ranges::none_of(concernedClusters(drain.selection, fleet), isThisCluster))
+            continue;
+        const QString state = !drain.isInForce() ? u"undrained at %1."_s.arg(toIsoText(drain.undrained))
+            : !drain.stop.isEmpty()              ? u"stopped. "_s + drain.stop
+            : drain.wasSafe                      ? u"it was reported safe."_s
+                                                 : u"it has not been reported safe."_s;
+        lines << u"Drain of %1 by %2 (%3), since %4: %5"_s.arg(titleOf(drain.selection), authorText(drain.owner),
+                                                               drain.reason, toIsoText(drain.began), state);
+    }
+    return lines.isEmpty() ? QString() : u"## Open drains\n\n"_s + block(lines.join(u'\n'));
+}
+
 Result<QString> report(const Arguments &arguments, const Settings &settings, const CliPorts &ports)
 {
     BATON_TRY(database, openBackendToRead(settings));
@@ -271,7 +291,8 @@ Result<QString> report(const Arguments &arguments, const Settings &settings, con
             QSysInfo::currentCpuArchitecture(), QLatin1StringView(qVersion())));
     if (cluster) {
         BATON_TRY(jobs, jobsText(*database, *cluster));
-        text += clusterText(*cluster, settings, ports) + jobs;
+        BATON_TRY(drains, drainsText(*database, *cluster, *stored.fleet));
+        text += clusterText(*cluster, settings, ports) + jobs + drains;
     }
     for (const Recovery &recovery : std::as_const(recoveries)) {
         BATON_TRY(part, recoveryText(*database, recovery));

@@ -18,6 +18,7 @@ class Draining(WithVerbs):
         old = self.sb.master
         self.assertIn("safe to switch off", self.verb(0, "drain", old.address, "--reason", "kernel", "--yes"))
         self.assertFalse(servers.writeable(old) or acknowledges(old))
+        self.assertRegex(self.verb(0, "report", "shop"), rf"## Open drains\n\n +Drain of {old.address} by .*kernel.*it was reported safe")
         old.fault("stop")
         self.await_output("drained", "status", "shop")
         self.verb(0, "status", "shop")
