@@ -79,6 +79,7 @@ struct UnacknowledgedRecovery {
 struct PlanInProgress {
     Plan plan;
     Duration age{};
+    QString runningHooks{}; ///< the name of the list that it waits for
 };
 
 /// What only the backend knows of a cluster's present state.

@@ -73,6 +73,10 @@ void addPlan(const Explanation &told, const PlanInProgress &running, Assessment 
         return;
     if (hasStepOf(plan, StepKind::Clone))
         own.action = {u"start-if-unsupervised", own.what.args};
+    const bool awaitsHook = !running.runningHooks.isEmpty() && !hasNoLeader(told);
+    if (awaitsHook)
+        own.action = {u"await-hook", {running.runningHooks}};
+    const Wording check = awaitsHook ? Wording{u"check-hook", {running.runningHooks}} : Wording{u"check-plan"};
     const auto isInPlan = [&own](const ClusterProblem &one) {
         return own.servers.contains(one.servers.value(0)) && !isNeverExcused(one);
     };
@@ -81,11 +85,10 @@ void addPlan(const Explanation &told, const PlanInProgress &running, Assessment 
         for (ClusterProblem &problem : assessment.problems) {
             if (isInPlan(problem)
                 && (!problem.commands.isEmpty() || problem.riskyCommand)) // the plan locks their servers
-                problem = {problem.severity,    problem.what, problem.servers, {u"check-plan"}, {}, {}, {},
-                           problem.consequences};
+                problem = {problem.severity, problem.what, problem.servers, check, {}, {}, {}, problem.consequences};
         }
         assessment.problems.prepend(
-            {ClusterState::Warning, {u"plan-overdue", {plan.summary}}, {own.servers.first()}, {u"check-plan"}});
+            {ClusterState::Warning, {u"plan-overdue", {plan.summary}}, {own.servers.first()}, check});
         return;
     }
     for (const ClusterProblem &problem : std::as_const(assessment.problems)) {

@@ -128,7 +128,9 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     // Actions
     {u"start-if-unsupervised", u"Wait. If %1 stops after its copy and nothing restarts it, start it."},
     {u"await-plan", u"Wait, and do not change these servers by hand meanwhile."},
+    {u"await-hook", u"Baton waits for a hook in %1. Do not change these servers by hand meanwhile."},
     {u"check-plan", u"See in Baton's log which step or hook the plan waits for. If no Baton runs, start it: it finishes the plan, or rolls it back."},
+    {u"check-hook", u"A hook in %1 has not ended. Baton's log has its command: find out what it waits for."},
     {u"finish-promotion", u"Keep %1 down or read-only, and finish the promotion unless your hooks are about to."},
     {u"catch-up-first", u"%1 is back, and is ahead of %2. Keep both read-only until %2 has caught up."},
     {u"check-not-promoted", u"First make sure that no application uses it as the master."},

@@ -87,6 +87,17 @@ static bool changesAnyOf(const Explanation &told, const QList<InstanceKey> &chan
         || std::ranges::any_of(told.oldMasters, isChanged) || std::ranges::any_of(told.lostReplicas, isChanged);
 }
 
+static QString runningHooksOf(const Plan &plan, const QList<RunningPlan> &all)
+{
+    for (const RunningPlan &running : all) {
+        for (const StepRecord &one : running.steps) {
+            if (one.state == StepState::Started && !one.step.hooks.isEmpty() && running.plan.hash() == plan.hash())
+                return one.step.hooks;
+        }
+    }
+    return {};
+}
+
 Result<QList<OpenItems>> Records::openItemsOf(const QList<Explanation> &all, const RecoveryBlock &block) const
 {
     RecoveryTable recoveries(m_database);
@@ -94,6 +105,7 @@ Result<QList<OpenItems>> Records::openItemsOf(const QList<Explanation> &all, con
     BATON_TRY(unacknowledged, m_unacknowledged.all(m_clock.wall()));
     BATON_TRY(standing, recoveries.standing());
     BATON_TRY(plans, PlanTable(m_database).openPlansSince());
+    BATON_TRY(running, plans.isEmpty() ? Result(QList<RunningPlan>()) : PlanTable(m_database).runningPlans());
     QList<QList<InstanceKey>> changed;
     for (const auto &[plan, since] : std::as_const(plans))
         changed << changedBy(plan);
@@ -103,7 +115,8 @@ Result<QList<OpenItems>> Records::openItemsOf(const QList<Explanation> &all, con
         OpenItems &history = histories.emplaceBack();
         for (qsizetype i = 0; i < plans.size(); ++i) {
             if (changesAnyOf(told, changed.at(i)))
-                history.plans.append({plans.at(i).first, m_clock.wall() - plans.at(i).second});
+                history.plans.append({plans.at(i).first, m_clock.wall() - plans.at(i).second,
+                                      runningHooksOf(plans.at(i).first, running)});
         }
         for (const Job &job : std::as_const(jobs))
             addJob(history, cluster, job);

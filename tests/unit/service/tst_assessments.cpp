@@ -407,10 +407,16 @@ private Q_SLOTS:
         shop.world.servers.kill(u"a"_s);
         VirtualTime::pass(22s);
         QCOMPARE(shop.service->real.assessments.all().first().problems.first().what.code, u"failover-running");
+        const auto namesHook = [&shop](QStringView code) {
+            return std::ranges::contains(shop.service->real.assessments.all().first().problems,
+                                         Wording(code, {u"PreFailoverProcesses"_s}), &ClusterProblem::action);
+        };
+        QVERIFY(namesHook(u"await-hook"));
         QCOMPARE(shop.site.openAlerts(), QStringList());
         VirtualTime::pass(50s);
         const auto isProblem = [](const QJsonObject &event) { return event[u"type"] == u"alert.problem"_s; };
         QCOMPARE(std::ranges::any_of(shop.site.pager.events(), isProblem), seconds > 30);
+        QCOMPARE(namesHook(u"check-hook"), seconds > 30);
     }
 
     void aReplicaThatWasResetStaysInItsCluster()
