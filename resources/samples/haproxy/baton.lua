@@ -4,6 +4,8 @@
 -- Lets HAProxy keep what Baton has set through a reload, a restart or a crash: the master's address, and the servers that get
 -- no traffic. Each server has a small file. With a backend `baton_nodes`, it also follows the masters while the raft node on this
 -- host is down. `baton proxy haproxy` prints the configuration that loads this script.
+--
+-- All of HAProxy waits while the script waits for a file. So after its start, it touches files only for a change.
 
 if package.loaded.baton then return end -- the section of each cluster may load it
 package.loaded.baton = true
@@ -34,8 +36,7 @@ local function read(name)
 end
 
 -- Returns an error text, or nil. No file is better than one that names a replaced master.
-local function write(name, state)
-  if read(name) == state then return nil end
+local function replace_file(name, state)
   local path = path_of(name)
   local done, problem = io.open(path .. "~", "w")
   if done then
@@ -48,10 +49,30 @@ local function write(name, state)
   return DIRECTORY .. ": " .. problem:match("[^:]*$"):gsub("^ ", "")
 end
 
+local saved = {} -- by name: what this process knows to be in each file
+local is_writable = false -- as the last attempt has shown
+
+-- Returns an error text, or nil. An empty state removes the file.
+local function write(name, state)
+  local problem
+  if (saved[name] or read(name)) ~= state then
+    if state == "" then
+      os.remove(path_of(name))
+    else
+      problem = replace_file(name, state)
+      is_writable = not problem
+    end
+  end
+  saved[name] = not problem and state or nil
+  return problem
+end
+
 -- Returns an error text, or nil.
 local function check_directory()
-  local problem = write("check", "writable")
+  if is_writable then return nil end
+  local problem = replace_file("check", "writable")
   os.remove(path_of("check"))
+  is_writable = not problem
   return problem
 end
 
@@ -70,10 +91,18 @@ local function address_of(server)
   if port ~= HOLDING_PORT then return host, port end
 end
 
-local function save_address(name)
+local masters = {} -- by name: the host and port of each writer's master, which a hold does not change
+
+-- Returns nothing if the writer has had no master yet.
+local function master_of(name)
   local host, port = address_of(servers_of(name:match("^[^/]*"))[name])
-  if not host then return nil end
-  return write(name, "address " .. host .. " " .. port)
+  if host then masters[name] = { host, port } end
+  return table.unpack(masters[name] or {})
+end
+
+local function save_address(name)
+  local host, port = master_of(name)
+  return host and write(name, "address " .. host .. " " .. port)
 end
 
 local function save_drained(backend)
@@ -91,7 +120,7 @@ core.register_cli({ "baton-save" }, "baton-save [<backend>[/<server>]] : keep Ba
   local problem = save(name)
   if save == save_address then
     silence = 0
-    os.remove(path_of("starting"))
+    write("starting", "")
   end
   applet:send(problem and "not saved in " .. problem .. "\n" or "saved\n")
 end)
@@ -101,7 +130,10 @@ local placeholders = {} -- by name: the configured address of each server that h
 local function restore_addresses()
   for name, server in pairs(servers_of()) do
     local host, port = read(name):match("^address (%S+) (%d+)$")
-    if host and server:get_addr() == placeholders[name] then server:set_addr(host, port) end
+    if host and server:get_addr() == placeholders[name] then
+      server:set_addr(host, port)
+      masters[name] = { host, port }
+    end
   end
 end
 
@@ -118,7 +150,7 @@ core.register_task(function()
   if not IS_RELOAD or read("starting") ~= "" then -- a reload does not shorten the wait
     write("starting", "waits for Baton")
     core.sleep(SECONDS_FOR_BATON)
-    os.remove(path_of("starting"))
+    write("starting", "")
   end
   -- In a directory that cannot be written, an address may be out of date.
   if not check_directory() then restore_addresses() end
@@ -136,41 +168,68 @@ core.register_task(function()
   end
 end)
 
--- Returns the line that a node's agent port sends, or nil.
-local function ask(node, question)
-  local host, port = address_of(node)
-  if not host then return nil end
+-- What a node says of the server at that address: "up" for the cluster's master, else "down". False if the node knows no master, as
+-- without a quorum; nil if it is down.
+local function role_at(node, cluster, host, port)
+  local node_host, node_port = address_of(node)
+  if not node_host then return nil end
+  local question = ("%s %s:%s\n"):format(cluster, host:find(":") and "[" .. host .. "]" or host, port)
   local socket = core.tcp()
   socket:settimeout(1)
-  local line = socket:connect(host, tonumber(port)) and socket:send(question .. "\n") and socket:receive("*l")
+  local line = socket:connect(node_host, tonumber(node_port)) and socket:send(question) and socket:receive("*l")
   socket:close()
-  return line or nil
+  if not line then return nil end
+  return line:match("^up") or line:match("^down") or false
 end
 
--- The first of `servers` whose address is the cluster's master. False if the node names none, as without a quorum; nil if it is down.
+-- The first of `servers` that a node calls the master. False if it names none; nil if it is down.
 local function master_at(node, cluster, servers)
   for _, server in ipairs(servers) do
     local host, port = address_of(server)
-    local line = host and ask(node, ("%s %s:%s"):format(cluster, host:find(":") and "[" .. host .. "]" or host, port))
-    if line == "up" then return server end
-    if host and not line then return nil end
+    local role = host ~= nil and role_at(node, cluster, host, port)
+    if role == "up" then return server end
+    if role == nil then return nil end
   end
   return false
 end
 
--- The server that the cluster's writer must change to, or nil. Nodes that are down are removed from `nodes`.
-local function new_master(cluster, writer, nodes)
-  local servers = { writer }
-  for _, server in pairs(core.backends[cluster .. "_readers"].servers) do table.insert(servers, server) end
-  -- The leader reaches this proxy through a node that has a quorum, and may be holding the traffic.
-  local master = master_at(nodes.this_host, cluster, servers)
-  if master then return nil end
-  if master == nil then nodes.this_host = nil end
+-- The first result of ask(node) from another host. Nil if the node on this host has one: the leader then reaches this proxy through
+-- it, and may be holding the traffic. Nodes that are down are removed from `nodes`.
+local function ask_other_nodes(nodes, ask)
+  local result = ask(nodes.this_host)
+  if result then return nil end
+  if result == nil then nodes.this_host = nil end
   for name, node in pairs(nodes) do
-    master = name ~= "this_host" and master_at(node, cluster, servers)
-    if master == nil then nodes[name] = nil end
-    if master then return master:get_addr() ~= writer:get_addr() and master or nil end
+    result = name ~= "this_host" and ask(node)
+    if result == nil then nodes[name] = nil end
+    if result then return silence >= SECONDS_OF_SILENCE and result or nil end
   end
+end
+
+local function follow_master(cluster, writer, nodes)
+  local name, servers = cluster .. "/master", { writer }
+  for _, server in pairs(core.backends[cluster .. "_readers"].servers) do table.insert(servers, server) end
+  local master = ask_other_nodes(nodes, function(node) return master_at(node, cluster, servers) end)
+  if not master or master:get_addr() == writer:get_addr() then return end
+  local host, port = address_of(master)
+  local old_host, old_port = master_of(name)
+  writer:set_addr(host, port)
+  core.msleep(10) -- HAProxy 3 applies the address later
+  if old_host and (old_host ~= host or old_port ~= port) then writer:shut_sess() end -- the end of a hold alone keeps the sessions
+  save_address(name)
+  core.Warning(("baton.lua: %s now leads to %s, as another Baton node says"):format(cluster, master:get_addr()))
+end
+
+-- For a process from before a reload, which gets no new clients. Its configuration may lack the new master.
+local function leave_replaced_master(cluster, writer, nodes)
+  local name = cluster .. "/master"
+  local host, port = master_of(name)
+  if not host or ask_other_nodes(nodes, function(node) return role_at(node, cluster, host, port) end) ~= "down" then return end
+  writer:set_addr(host, HOLDING_PORT) -- for clients that are still connecting
+  core.msleep(10)
+  writer:shut_sess()
+  masters[name] = nil
+  core.Warning(("baton.lua: an old process has ended the sessions of %s with %s:%s, as another Baton node says"):format(cluster, host, port))
 end
 
 local function follow_masters()
@@ -178,22 +237,13 @@ local function follow_masters()
   for name, node in pairs(core.backends.baton_nodes.servers) do nodes[name] = node end
   for cluster, backend in pairs(core.backends) do
     local writer = core.backends[cluster .. "_readers"] and backend.servers.master
-    local master = writer and new_master(cluster, writer, nodes)
-    if silence < SECONDS_OF_SILENCE then return end
-    if master then
-      local name = cluster .. "/master"
-      local before = read(name)
-      writer:set_addr(address_of(master))
-      core.msleep(10) -- HAProxy 3 applies the address later
-      save_address(name)
-      if read(name) ~= before then writer:shut_sess() end -- the end of a hold alone keeps the sessions
-      core.Warning(("baton.lua: %s now leads to %s, as another Baton node says"):format(cluster, master:get_addr()))
-    end
+    local follow = core.get_info().Stopping == 0 and follow_master or leave_replaced_master
+    if writer and silence >= SECONDS_OF_SILENCE then follow(cluster, writer, nodes) end
   end
 end
 
 core.register_task(function()
-  while core.backends.baton_nodes and core.get_info().Stopping == 0 do
+  while core.backends.baton_nodes do
     core.msleep(500)
     silence = silence + 0.5
     if silence >= SECONDS_OF_SILENCE then follow_masters() end

@@ -5,6 +5,7 @@
 import contextlib
 import ipaddress
 import json
+import os
 import re
 import socket
 import ssl
@@ -110,6 +111,18 @@ class SharedHaProxy(Printing):
         self.trouble_with(self.proxy, "frontend shop accepts no connections")
         self.sb.fault("n1", "kill9")
         self.await_published(self.successor_of(self.sb.master))
+
+    def test_the_script_touches_no_file_while_nothing_changes(self):
+        self.start_proxy()
+        directory = self.proxy.folder / "baton"
+        self.wait(lambda: len(list(directory.glob("shop*"))) == 4 and not (directory / "starting").exists(), LIMIT, "not all is saved")
+        self.proxy.reload()  # so that the wait of its start is over
+        self.wait(lambda: self.proxy.tell("baton-save shop/master; baton-save shop_readers").split() == ["saved"] * 2, LIMIT, "not saved")
+        for file in [*directory.iterdir(), directory / "starting", directory / "check~"]:
+            file.unlink(missing_ok=True)
+            os.mkfifo(file)  # it blocks whoever opens it, as a frozen file system does
+        self.assertEqual(self.proxy.tell("baton-save shop/master; baton-save shop_readers; baton-save").split(), ["saved"] * 3)
+        self.assertTrue((directory / "starting").exists())
 
     def test_the_addresses_of_applications_are_tried(self):
         self.start_proxy()
@@ -239,6 +252,20 @@ class ProxyOnEachNode(Published, Grouped):
         master = self.successor_of(master)
         node.proxy.spawn()
         self.await_published(master)
+
+    def test_sessions_from_before_a_reload_or_without_a_saved_address_end_while_the_node_is_down(self):
+        self.begin_published()
+        node = self.group.others(self.baton)[0]
+        sessions = [self.enterContext(connect(node.proxy.address, LIMIT))]
+        node.proxy.reload()
+        self.await_published(self.sb.master)
+        sessions.append(self.enterContext(connect(node.proxy.address, LIMIT)))
+        node.kill9()
+        (node.proxy.folder / "baton").chmod(0o555)
+        self.addCleanup((node.proxy.folder / "baton").chmod, 0o777)
+        self.holds_for(4, lambda: not any(map(is_ended, sessions)), "a session with the master is ended")
+        self.await_published(self.switch(self.sb.master))
+        self.wait(lambda: all(map(is_ended, sessions)), LIMIT, "a session stays on the old master")
 
     def test_only_a_member_may_use_the_proxy_of_a_node_and_not_with_an_older_term(self):
         self.begin_published()
