@@ -24,12 +24,13 @@ def real_program() -> str | None:
 
 
 class ProxySql:
-    """What the real one and the stand-in share. `address` is that of the admin interface."""
+    """What the real one and the stand-in share. `address` is that of the admin interface, and `clients` that for applications."""
 
     name = "ProxySQL"
     USER, PASSWORD = "radmin", "radmin-sandbox"
     SAVED = "disk.mysql_servers"
     address: str
+    clients: str
     alias: str
 
     def sql(self, text: str) -> list[dict]:
@@ -90,13 +91,13 @@ class RealProxySql(Program, ProxySql):
     def __init__(self, parent: pathlib.Path, alias: str, host: str) -> None:
         super().__init__(parent)
         self._host, self.address = host, f"{host}:{self.port}"
-        self.alias, self._clients = alias, f"{LOOPBACK}:{free_port()}"
+        self.alias, self.clients = alias, f"{LOOPBACK}:{free_port()}"
 
     def command_line(self) -> list[str]:
         config = self.folder / "proxysql.cnf"
         config.write_text(f'''datadir="{self.folder}"
 admin_variables={{admin_credentials="{self.USER}:{self.PASSWORD}" mysql_ifaces="{self.address}" pgsql_ifaces="{LOOPBACK}:{free_port()}"}}
-mysql_variables={{threads=1 interfaces="{self._clients}" monitor_username="{WRITER}" monitor_password="{WRITER_PASSWORD}"}}
+mysql_variables={{threads=1 interfaces="{self.clients}" monitor_username="{WRITER}" monitor_password="{WRITER_PASSWORD}"}}
 pgsql_variables={{threads=1 interfaces="{LOOPBACK}:{free_port()}"}}
 mysql_users=({{username="{WRITER}" password="{WRITER_PASSWORD}" default_hostgroup={WRITERS}}})
 ''', encoding="utf-8")
@@ -117,4 +118,4 @@ mysql_users=({{username="{WRITER}" password="{WRITER_PASSWORD}" default_hostgrou
             raise Unanswered(f"{self.name}: {error}") from error
 
     def session(self, hostgroup: int = WRITERS) -> _RealSession:
-        return _RealSession(self._clients, hostgroup)
+        return _RealSession(self.clients, hostgroup)
