@@ -30,6 +30,7 @@ baton_add_library(baton_background
     checks/stepprobes.cpp
     publishing/recordnotices.cpp
     publishing/recoverycount.cpp
+    publishing/routestates.cpp
     repair/recoverydispatcher.cpp
     repair/repairer.cpp
     checks/silentreplicalog.cpp

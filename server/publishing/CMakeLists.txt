@@ -23,6 +23,7 @@ baton_add_library(baton_publishing
     proxysqladmin.cpp
     proxysqlhostgroups.cpp
     proxysqlservers.cpp
+    proxysqltraffic.cpp
     servernameindex.cpp
     webhook.cpp
     webhookformats.cpp

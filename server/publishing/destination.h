@@ -56,6 +56,8 @@ public:
     /// Fails if something that Baton does not set keeps new connections from the entry's servers, or sends them to others. To be called
     /// after deliver() or checkRoute() has succeeded. Changes nothing, and no plan waits for it.
     virtual Status checkTraffic(const PublishedMaster & /*entry*/) { return Done{}; }
+    /// Fails if it still sends new traffic to that server of `drainedNames`. To be called when checkTraffic() is.
+    virtual Status checkDrained(const PublishedMaster & /*entry*/, const InstanceKey & /*server*/) { return Done{}; }
     /// Further destinations that only this one knows of: Consul's data centres.
     virtual Result<QList<DestinationSpec>> branches();
     /// Of a proxy that holds traffic. Without details, it leaves out what is expensive to find out.

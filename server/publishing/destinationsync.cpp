@@ -73,6 +73,22 @@ bool DestinationSync::mayReadFrom(const QString &name, const InstanceKey &server
                        [&](const auto &branch) { return branch.second->mayReadFrom(name, server); });
 }
 
+Status DestinationSync::checkDrained(const QString &name, const InstanceKey &server) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_drained.value(name).value(
+        server, Error{ErrorCode::Timeout, QStringLiteral("it may still send traffic to %1").arg(server.toString())});
+}
+
+void DestinationSync::noteDrained(Destination &destination, const PublishedMaster &entry)
+{
+    QHash<InstanceKey, Status> results;
+    for (const InstanceKey &server : entry.drainedNames.keys())
+        results.insert(server, destination.checkDrained(entry, server));
+    const std::lock_guard lock(m_mutex);
+    m_drained.insert(entry.name, results);
+}
+
 void DestinationSync::noteAnswer(const PublishedMaster &entry, const Status &done)
 {
     const std::lock_guard lock(m_mutex);
@@ -181,9 +197,11 @@ Status DestinationSync::deliverDue(Destination &destination, const std::shared_p
     for (const PublishedMaster &entry : std::as_const(delivered)) {
         if (m_wanted.get() != wanted || m_wake.closed())
             break;
-        const Status checked =
-            entry.isHeld || entry.isWithdrawn || entry.onlyRestores ? Done{} : destination.checkTraffic(entry);
+        const bool isInService = !entry.isHeld && !entry.isWithdrawn && !entry.onlyRestores;
+        const Status checked = isInService ? destination.checkTraffic(entry) : Done{};
         noteAttempt(entry, checked.ok() ? QString() : checked.error().message);
+        if (isInService)
+            noteDrained(destination, entry);
     }
     return Done{};
 }

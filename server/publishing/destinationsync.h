@@ -54,6 +54,8 @@ public:
     Status awaitApplied(const PublishedMaster &entry, Steady::time_point deadline) const;
     /// False once it and its branches have accepted readers for that name without the server, or if it takes none.
     bool mayReadFrom(const QString &name, const InstanceKey &server) const;
+    /// The last result of Destination::checkDrained() for that entry; an error too while there is none.
+    Status checkDrained(const QString &name, const InstanceKey &server) const;
     /// Begins what the destructor waits for, so that several can end at the same time.
     void finish();
     /// Its own, then those of its branches.
@@ -73,6 +75,7 @@ private:
                                        const std::function<bool()> &isCurrent) const;
     void endAbandonedHolds(Destination &destination, const WantedMasters &wanted);
     void noteAnswer(const PublishedMaster &entry, const Status &done);
+    void noteDrained(Destination &destination, const PublishedMaster &entry);
     bool wasTried(const WantedMasters &wanted, const PublishedMaster &entry) const;
     Status followBranches(Destination &destination);
     void report(const WantedMasters &wanted, const Status &reached);
@@ -87,10 +90,11 @@ private:
     PublishedMasters m_held;            ///< the holds that it may have set
     Steady::time_point m_branchesDue;
     mutable std::condition_variable m_answer;
-    mutable std::mutex m_mutex;       ///< guards the next four
+    mutable std::mutex m_mutex;       ///< guards the next five
     PublishedMasters m_answered;      ///< what the destination last took or refused under each name
     QHash<QString, Error> m_refusals; ///< of those
     std::optional<Error> m_away;
+    QHash<QString, QHash<InstanceKey, Status>> m_drained; ///< by name: see checkDrained()
     std::map<QString, std::unique_ptr<DestinationSync>> m_branches;
     std::thread m_thread;
 };

@@ -89,6 +89,17 @@ public:
         return server.isEmpty() ? Done{} : m_traffic.checkWriter(m_worker, server, entry);
     }
 
+    Status checkDrained(const PublishedMaster &entry, const InstanceKey &server) override
+    {
+        if (!m_options.writerServers.contains(entry.name))
+            return Done{};
+        QSet<InstanceKey> addresses = entry.drainedNames.value(server);
+        for (const QHostAddress &address : addressesOf({entry.name, server}).valueOr({}))
+            addresses.insert({address.toString(), server.port});
+        BATON_TRY(csv, ask(m_worker + u"show stat -1 4 -1"_s));
+        return checkLeadsToNone(haProxyStatsIn(csv), addresses);
+    }
+
     Result<QList<ProxySession>> sessions(const PublishedMaster &entry, bool /*withDetails*/) override
     {
         BATON_TRY(workers, m_socket.workers());

@@ -41,6 +41,8 @@ public:
             replaced += addressesOf({name}).valueOr({}) - entry.masterNames - entry.replicaNames;
         if (!hasReader)
             addresses = remainingReaders(enabled, replaced, entry.master);
+        if (!hasUsable(enabled, addresses) && !entry.isMasterUnavailable && !entry.isWithdrawn)
+            addresses += addressesOf({entry.master}).valueOr({});
         // Readers first, so that the backend is never empty.
         for (const bool drains : {false, true}) {
             for (const HaProxyServer &server : std::as_const(enabled)) {
@@ -72,9 +74,7 @@ public:
         if (!workers) // the writer's destination reports that
             return Done{};
         BATON_TRY(enabled, enabledServers(workers->current, backend));
-        if (std::ranges::all_of(enabled, &HaProxyServer::isDrained))
-            return Error{ErrorCode::NotFound, u"no server of backend %1 gets reads"_s.arg(backend)};
-        return Done{};
+        return checkGetsReads(enabled, backend);
     }
 
     Status checkTraffic(const PublishedMaster &entry) override
@@ -94,10 +94,27 @@ public:
                              u"backend %1 lacks the reader %2; add it there, and reload HAProxy"_s.arg(
                                  backend, reader.toString())};
         }
-        return Done{};
+        return entry.readers.isEmpty() || entry.isMasterUnavailable ? Done{} : checkGetsReads(listed, backend);
     }
 
 private:
+    static bool hasUsable(const QList<HaProxyServer> &servers, const QSet<InstanceKey> &addresses)
+    {
+        return std::ranges::any_of(
+            servers, [&](const HaProxyServer &one) { return one.isUsable && addresses.contains(one.address); });
+    }
+
+    static Status checkGetsReads(const QList<HaProxyServer> &servers, const QString &backend)
+    {
+        const auto getsReads = [](const HaProxyServer &one) {
+            return one.isUsable && !one.isDrained() && !one.isInMaintenance();
+        };
+        if (std::ranges::any_of(servers, getsReads))
+            return Done{};
+        return Error{ErrorCode::NotFound,
+                     u"no server of backend %1 gets reads; look at their states and weights"_s.arg(backend)};
+    }
+
     /// Those in maintenance are the operator's.
     Result<QList<HaProxyServer>> enabledServers(const QString &worker, const QString &backend) const
     {

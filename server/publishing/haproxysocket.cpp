@@ -108,7 +108,8 @@ Result<QList<HaProxyServer>> HaProxySocket::servers(const QString &worker, const
         else if (!cell(u"srv_name").isEmpty())
             servers << HaProxyServer{cell(u"srv_name"),
                                      {QHostAddress(cell(u"srv_addr")).toString(), cell(u"srv_port").toInt()},
-                                     cell(u"srv_admin_state").toInt()};
+                                     cell(u"srv_admin_state").toInt(),
+                                     cell(u"srv_op_state") != u"0" && cell(u"srv_uweight") != u"0"};
     }
     constexpr qsizetype kLongestQuote = 200;
     if (columns.isEmpty())

@@ -14,7 +14,8 @@ namespace baton {
 struct HaProxyServer {
     QString name;
     InstanceKey address;
-    int adminState = 0; ///< HAProxy's SRV_ADMF_* bits
+    int adminState = 0;   ///< HAProxy's SRV_ADMF_* bits
+    bool isUsable = true; ///< it has a weight, and has not failed a health check
 
     bool isDrained() const { return (adminState & 0x08) != 0; }
     /// SRV_ADMF_HMAINT (0x40) only says that the FQDN was set.

@@ -72,6 +72,23 @@ Status checkHasOwnPorts(const QList<HaProxyListener> &listeners, const QString &
     return Done{};
 }
 
+static bool getsConnections(const QHash<QString, QString> &row)
+{
+    return (row[u"status"_s].startsWith(u"UP") || row[u"status"_s] == u"no check") && row[u"weight"_s] != u"0";
+}
+
+Status checkLeadsToNone(const HaProxyStats &stats, const QSet<InstanceKey> &addresses)
+{
+    for (const auto &row : stats) {
+        const InstanceKey address = InstanceKey::parse(row[u"addr"_s]).valueOr({});
+        if (row[u"type"_s] == kServerRow && getsConnections(row) && addresses.contains(address))
+            return Error{ErrorCode::Conflict,
+                         u"backend %1 still sends connections to %2; run \"set server %1/%3 state drain\" there"_s.arg(
+                             row[u"pxname"_s], address.toString(), row[u"svname"_s])};
+    }
+    return Done{};
+}
+
 Status checkIsOnlyServer(const HaProxyStats &ofBackend, const QString &server)
 {
     const QString backend = server.section(u'/', 0, 0), own = server.section(u'/', 1);
@@ -81,7 +98,7 @@ Status checkIsOnlyServer(const HaProxyStats &ofBackend, const QString &server)
         if (row[u"type"_s] != kServerRow)
             continue;
         const QString status = row[u"status"_s], name = row[u"svname"_s];
-        const bool isUsable = (status.startsWith(u"UP") || status == u"no check") && row[u"weight"_s] != u"0";
+        const bool isUsable = getsConnections(row);
         if (name == own && !isUsable)
             return Error{
                 ErrorCode::Conflict,

@@ -27,6 +27,8 @@ Result<QList<HaProxyListener>> readListeners(const HaProxySocket &socket, const 
 Status checkHasOwnPorts(const QList<HaProxyListener> &listeners, const QString &section);
 /// Fails unless `backend/server` gets all connections of its backend.
 Status checkIsOnlyServer(const HaProxyStats &ofBackend, const QString &server);
+/// Fails if a server with one of these addresses gets new connections, in any backend.
+Status checkLeadsToNone(const HaProxyStats &stats, const QSet<InstanceKey> &addresses);
 
 /// Destination::checkTraffic() for one HAProxy.
 class HaProxyTraffic

@@ -4,7 +4,7 @@
 
 #include "server/core/log.h"
 #include "server/publishing/connectionerrors.h"
-#include "server/publishing/proxysqlhostgroups.h"
+#include "server/publishing/proxysqltraffic.h"
 
 #include <QDeadlineTimer>
 
@@ -28,7 +28,7 @@ public:
 
     Status deliver(const QString &, const PublishedMaster &entry) override
     {
-        if (m_options.writerHostgroup == 0 && !m_options.writerHostgroups.contains(entry.name))
+        if (!mayServe(entry))
             return Done{};
         BATON_CHECK(finishMemory());
         const bool isRecheck = std::exchange(m_entries[entry.name], entry) == entry;
@@ -54,14 +54,14 @@ public:
 
     Status checkRoute(const QString & /*prefix*/, const PublishedMaster &entry) override
     {
-        if (m_options.writerHostgroup == 0 && !m_options.writerHostgroups.contains(entry.name))
+        if (!mayServe(entry))
             return Done{};
         BATON_CHECK(read());
         if (!serves(entry))
             return explainNotServed(entry, false);
         BATON_CHECK(checkHostgroups(entry));
         const IsServer isMaster = masterOf(entry);
-        const QList<InstanceKey> writers = onlineIn(hostgroupOf(entry));
+        const QList<InstanceKey> writers = proxysql::onlineIn(m_loaded, hostgroupOf(entry));
         if (!writers.isEmpty() && std::ranges::all_of(writers, isMaster))
             return Done{};
         return leadsElsewhere(readersText(writers), entry);
@@ -69,7 +69,7 @@ public:
 
     Status checkTraffic(const PublishedMaster &entry) override
     {
-        if ((m_options.writerHostgroup == 0 && !m_options.writerHostgroups.contains(entry.name)) || !serves(entry))
+        if (!mayServe(entry) || !serves(entry))
             return Done{};
         const IsServer isMaster = masterOf(entry);
         BATON_CHECK(proxysql::checkHasNoForeignServer(m_runtime, hostgroupOf(entry), ownRowsOf(entry)));
@@ -86,23 +86,28 @@ public:
                                            pool[u"ConnOK"_s].toLongLong() + pool[u"Bytes_data_recv"_s].toLongLong()));
         }
         BATON_CHECK(checkReadersAreNotForeign(entry));
+        if (publishesReaders(entry) && !entry.isMasterUnavailable)
+            BATON_CHECK(proxysql::checkGetsReads(m_runtime, readersOf(entry)));
         return proxysql::checkHasNoForeignServer(m_runtime, readersOf(entry), ownRowsOf(entry));
+    }
+
+    Status checkDrained(const PublishedMaster &entry, const InstanceKey &server) override
+    {
+        if (!mayServe(entry))
+            return Done{};
+        return proxysql::checkLeadsToNone(m_runtime, [&](const proxysql::Row &row) {
+            return isAmong(proxysql::serverOf(row), entry.drainedNames.value(server));
+        });
     }
 
     Result<QList<ProxySession>> sessions(const PublishedMaster &entry, bool withDetails) override
     {
-        const int hostgroup = hostgroupOf(entry);
-        BATON_TRY(pool,
-                  m_ask(u"SELECT SUM(ConnUsed) AS used FROM stats_mysql_connection_pool WHERE hostgroup = %1"_s.arg(
-                      hostgroup)));
-        QList<ProxySession> open = withDetails ? listedSessions(hostgroup) : QList<ProxySession>();
-        open.resize(std::max(0, pool.value(0).value(u"used"_s).toInt()));
-        return open;
+        return proxysql::sessionsIn(m_ask, hostgroupOf(entry), withDetails);
     }
 
     Result<std::optional<ProxyFacts>> settings(const PublishedMaster &entry) override
     {
-        if (m_options.writerHostgroup == 0 && !m_options.writerHostgroups.contains(entry.name))
+        if (!mayServe(entry))
             return std::optional<ProxyFacts>();
         BATON_CHECK(read());
         if (!serves(entry))
@@ -124,6 +129,11 @@ private:
     using Steady = std::chrono::steady_clock;
     using IsServer = std::function<bool(const InstanceKey &)>;
 
+    bool mayServe(const PublishedMaster &entry) const
+    {
+        return m_options.writerHostgroup != 0 || m_options.writerHostgroups.contains(entry.name);
+    }
+
     Status readVariables()
     {
         BATON_TRY(
@@ -138,16 +148,6 @@ private:
                                row[u"variable_value"_s] != u"0" && row[u"variable_value"_s] != u"false");
         m_variablesHold = QDeadlineTimer(3s);
         return Done{};
-    }
-
-    QList<InstanceKey> onlineIn(int hostgroup) const
-    {
-        QList<InstanceKey> servers;
-        for (const proxysql::Row &row : m_loaded) {
-            if (proxysql::hostgroupOf(row) == hostgroup && proxysql::getsTraffic(row))
-                servers << proxysql::serverOf(row);
-        }
-        return servers;
     }
 
     bool looksLikeReaders(const PublishedMaster &entry)
@@ -249,6 +249,11 @@ private:
     Status update(const PublishedMaster &entry)
     {
         m_ending = readersToEnd(entry);
+        // For a while, because a load can lift the shunning of a reader that still fails.
+        if (publishesReaders(entry) && !entry.isMasterUnavailable
+            && !proxysql::hasServerWithTraffic(withPublishedReaders(m_loaded, entry, false), readersOf(entry),
+                                               m_runtime))
+            m_masterReads.insert(entry.name, QDeadlineTimer(15s));
         if (isUpToDate(entry))
             return Done{};
         BATON_CHECK(write(entry));
@@ -281,35 +286,11 @@ private:
             const bool isHealthy = isAmong(server, entry.masterNames) || isAmong(server, entry.replicaNames);
             const bool isDue = Steady::now() - since.value(server) >= sessionGrace(isHealthy, m_options.drainTime);
             const bool isMaster = monitoredReaders(entry) == hostgroup && !entry.isWithdrawn && masterOf(entry)(server);
-            if (isMaster ? isDue || !hasSessions(hostgroup, server) : isDue && hasSessions(hostgroup, server))
+            const auto isUsed = [&] { return proxysql::hasSessions(m_ask, hostgroup, server); };
+            if (isMaster ? isDue || !isUsed() : isDue && isUsed())
                 ending << row;
         }
         return ending;
-    }
-
-    bool hasSessions(int hostgroup, const InstanceKey &server) const
-    {
-        const QString used =
-            u"SELECT srv_host, srv_port FROM stats_mysql_connection_pool WHERE ConnUsed > 0 AND hostgroup = %1"_s;
-        return std::ranges::any_of(m_ask(used.arg(hostgroup)).valueOr({}), [&server](const proxysql::Row &pool) {
-            return InstanceKey{pool[u"srv_host"_s], pool[u"srv_port"_s].toInt()} == server;
-        });
-    }
-
-    /// Those that have a connection, oldest first. Reading this table slows ProxySQL down.
-    QList<ProxySession> listedSessions(int hostgroup) const
-    {
-        constexpr int kLongLivedMs = 1000;
-        const Table rows =
-            m_ask(u"SELECT user, cli_host, cli_port, l_srv_host, l_srv_port, time_ms FROM stats_mysql_processlist "
-                  "WHERE hostgroup = %1 AND srv_host <> '' ORDER BY time_ms DESC"_s.arg(hostgroup))
-                .valueOr({});
-        QList<ProxySession> listed;
-        for (const proxysql::Row &row : rows)
-            listed << ProxySession{u"%1@%2:%3"_s.arg(row[u"user"_s], row[u"cli_host"_s], row[u"cli_port"_s]),
-                                   {row[u"l_srv_host"_s], row[u"l_srv_port"_s].toInt()},
-                                   row[u"time_ms"_s].toLongLong() > kLongLivedMs};
-        return listed;
     }
 
     bool holds(const PublishedMaster &entry) const { return entry.isHeld && m_options.holdsTraffic; }
@@ -394,7 +375,9 @@ private:
         table = proxysql::withRejoined(table, hostgroupOf(entry), [&](const InstanceKey &server) {
             return isMaster(server) ? !entry.isWithdrawn && !entry.onlyRestores : isAmong(server, entry.replicaNames);
         });
-        table = withReaders(withWriter(table, entry), entry);
+        table = withWriter(table, entry);
+        if (!entry.onlyRestores && !entry.isWithdrawn)
+            table = withoutDrained(withReaders(table, entry), entry);
         return proxysql::withoutReplaced(table, hostgroupOf(entry), [&](const proxysql::Row &row) {
             const InstanceKey server = proxysql::serverOf(row);
             if (!isAmong(server, entry.replacedNames) || isMaster(server) || isAmong(server, entry.replicaNames))
@@ -407,11 +390,30 @@ private:
         });
     }
 
+    /// For the hostgroups whose servers Baton does not choose.
+    Table withoutDrained(const Table &table, const PublishedMaster &entry)
+    {
+        QSet<InstanceKey> drained;
+        for (const QSet<InstanceKey> &names : entry.drainedNames)
+            drained += names;
+        const auto rowsOf = [&](const QSet<InstanceKey> &names) {
+            return [&, names](const proxysql::Row &row) {
+                return !(publishesReaders(entry) && proxysql::hostgroupOf(row) == readersOf(entry))
+                    && isAmong(proxysql::serverOf(row), names);
+            };
+        };
+        return proxysql::withoutDrained(table, m_runtime, rowsOf(drained),
+                                        rowsOf(entry.replicaNames + entry.masterNames));
+    }
+
+    bool publishesReaders(const PublishedMaster &entry) const
+    {
+        return !entry.readers.isEmpty() && m_options.readerHostgroups.contains(entry.name);
+    }
+
     Table withReaders(Table table, const PublishedMaster &entry)
     {
-        if (entry.onlyRestores || entry.isWithdrawn)
-            return table;
-        if (entry.readers.isEmpty() || !m_options.readerHostgroups.contains(entry.name)) {
+        if (!publishesReaders(entry)) {
             // The monitor applies this variable only to a writer that it has added itself.
             const std::optional<int> monitored = monitoredReaders(entry);
             if (monitored && !entry.isHeld && !m_variables.value(u"mysql-monitor_writer_is_also_reader"_s, true))
@@ -420,6 +422,14 @@ private:
         }
         if (!checkReadersAreNotForeign(entry))
             return table;
+        table = withPublishedReaders(table, entry, !m_masterReads.value(entry.name).hasExpired());
+        for (const proxysql::Row &row : std::as_const(m_ending))
+            table = proxysql::withoutSessions(table, row);
+        return table;
+    }
+
+    Table withPublishedReaders(const Table &table, const PublishedMaster &entry, bool needsMaster)
+    {
         QList<proxysql::Reader> readers;
         for (const InstanceKey &key : entry.readers) {
             if (monitoredReaders(entry) == readersOf(entry)
@@ -430,12 +440,12 @@ private:
             };
             readers << proxysql::Reader{key, isReader};
         }
-        if (readers.isEmpty())
-            readers << proxysql::Reader{entry.master, masterOf(entry)};
-        Table result = proxysql::withOnlyReaders(table, m_options.readerHostgroups.value(entry.name), readers);
-        for (const proxysql::Row &row : std::as_const(m_ending))
-            result = proxysql::withoutSessions(result, row);
-        return result;
+        const IsServer isMaster = masterOf(entry);
+        if (readers.isEmpty() || needsMaster)
+            readers << proxysql::Reader{entry.master, isMaster};
+        return proxysql::withLentWeights(
+            proxysql::withOnlyReaders(table, readersOf(entry), readers), readersOf(entry),
+            [&](const proxysql::Row &row) { return needsMaster && isMaster(proxysql::serverOf(row)); });
     }
 
     IsServer masterOf(const PublishedMaster &entry)
@@ -482,7 +492,7 @@ private:
         const std::optional<int> monitored = monitoredReaders(entry);
         const IsServer isMaster = masterOf(entry);
         if (entry.isMasterUnavailable && !entry.isHeld && !entry.isWithdrawn && monitored
-            && std::ranges::any_of(onlineIn(*monitored), isMaster)) {
+            && std::ranges::any_of(proxysql::onlineIn(m_loaded, *monitored), isMaster)) {
             for (Table *table : {&wanted, &loaded})
                 table->removeIf([&isMaster](const proxysql::Row &row) { return isMaster(proxysql::serverOf(row)); });
         }
@@ -560,6 +570,8 @@ private:
     Table m_ending;                              ///< see readersToEnd()
     QHash<QString, QHash<InstanceKey, Steady::time_point>>
         m_drained; ///< by entry: since when its former readers are offline
+    QHash<QString, QDeadlineTimer>
+        m_masterReads; ///< by entry: while its master stands in for readers that get no traffic
     QDeadlineTimer m_readingHolds;
     QHash<QString, bool> m_variables; ///< whether each is on
     QDeadlineTimer m_variablesHold;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/publishing/servernameindex.h"
 
+#include "model/topology/drainedservers.h"
+
 namespace baton {
 
 ServerNameIndex::ServerNameIndex(const FleetSnapshot &fleet, const QHash<QString, QStringList> &addresses)
@@ -54,6 +56,8 @@ void ServerNameIndex::addTo(PublishedMaster &entry, const FleetSnapshot &fleet) 
         entry.memberNames += namesOf(server->key());
         if (server->key() != entry.master && server->everSeen && !instance.readOnly)
             entry.writableNames += namesOf(server->key());
+        if (server->key() != entry.master && drainPhaseOf(*server) != DrainPhase::None)
+            entry.drainedNames.insert(server->key(), namesOf(server->key()));
         if (server->key() == entry.master && !instance.reportedHost.isEmpty())
             entry.masterIdentity = QStringLiteral("%1:%2 (server_id %3)")
                                        .arg(instance.reportedHost, QString::number(instance.listenPort),

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/publishing/masterpublisher.h"
 
-#include "model/text/quotedtext.h"
 #include "server/core/log.h"
 
 namespace baton {
@@ -453,30 +452,6 @@ PublishingState MasterPublisher::publishing() const
     return state;
 }
 
-QList<ProxyFacts> MasterPublisher::wrongRoutes(const Cluster &cluster) const
-{
-    QList<ProxyFacts> wrong;
-    if (!m_parts.leads())
-        return wrong;
-    const QString name = cluster.alias.isEmpty() ? cluster.name : cluster.alias;
-    const std::lock_guard lock(m_mutex);
-    for (const auto &destination : m_destinations) {
-        if (isOnDrainedHost(*destination))
-            continue;
-        for (const DestinationState &state : destination->states()) {
-            if (!state.troubleByName.value(name).isEmpty())
-                wrong << ProxyFacts{state.name, state.troubleByName.value(name)};
-            else if (m_doubts.contains(name) && destination->spec().serves(name))
-                wrong << ProxyFacts{
-                    state.name,
-                    QStringLiteral("it is left as it is, because %1. Once only the right master is writable, run "
-                                   "submit-masters-to-kv-stores -alias %2")
-                        .arg(m_doubts.value(name), shellWord(name))};
-        }
-    }
-    return wrong;
-}
-
 /// Invalid for an unknown name; nothing while it is being resolved.
 std::optional<InstanceKey> MasterPublisher::serverNamed(const InstanceKey &name)
 {
@@ -536,45 +511,6 @@ std::optional<bool> MasterPublisher::isAmong(const QString &name, const Instance
         warnOfAgentCheck(
             QStringLiteral("the unknown server %1 of %2, which is reported as down").arg(server.toString(), name));
     return wanted.contains(*meant);
-}
-
-bool MasterPublisher::isDrained(const InstanceKey &master, const InstanceKey &server) const
-{
-    const std::lock_guard lock(m_mutex);
-    for (const PublishedMaster &entry : m_wanted.entries) {
-        const auto mayRead = [&](const auto &destination) {
-            return !isOnDrainedHost(*destination) && destination->mayReadFrom(entry.name, server);
-        };
-        if (entry.master == master
-            && (entry.readers.contains(server) || std::any_of(m_destinations.cbegin(), m_destinations.cend(), mayRead)))
-            return false;
-    }
-    return isPublished(master);
-}
-
-QString MasterPublisher::pendingRoute(const Cluster &cluster) const
-{
-    if (const QList<ProxyFacts> wrong = wrongRoutes(cluster); !wrong.isEmpty())
-        return QStringLiteral("%1: %2").arg(wrong.first().name, wrong.first().error);
-    const PublishedMaster wanted{cluster.alias.isEmpty() ? cluster.name : cluster.alias, cluster.master()->key()};
-    const std::lock_guard lock(m_mutex);
-    for (const auto &destination : m_destinations) {
-        if (!isOnDrainedHost(*destination) && destination->spec().serves(wanted.name)
-            && !destination->awaitApplied(wanted, {}))
-            return QStringLiteral("%1 does not lead to %2 yet").arg(destination->spec().name, wanted.master.toString());
-    }
-    return {};
-}
-
-void MasterPublisher::setDrainedHosts(const QStringList &hosts)
-{
-    const std::lock_guard lock(m_mutex);
-    m_drainedHosts = hosts;
-}
-
-bool MasterPublisher::isOnDrainedHost(const DestinationSync &destination) const
-{
-    return m_drainedHosts.contains(destination.spec().host, Qt::CaseInsensitive);
 }
 
 } // namespace baton

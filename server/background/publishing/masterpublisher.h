@@ -67,7 +67,8 @@ public:
     std::optional<bool> isReader(const QString &name, const InstanceKey &server);
     /// Whether the server is no reader of that master's cluster, and every store and proxy has accepted that.
     bool isDrained(const InstanceKey &master, const InstanceKey &server) const;
-    /// Why a proxy or store may not lead to the cluster's present master yet; empty if all do.
+    /// Why a proxy or store may not lead to the cluster's present master yet, or still leads to a server that is being drained; empty if
+    /// none does.
     QString pendingRoute(const Cluster &cluster) const;
     /// The proxies on these hosts may be switched off, so their state is neither reported nor waited for. They still get every change.
     void setDrainedHosts(const QStringList &hosts);

@@ -10,11 +10,15 @@ import subprocess
 
 from harness.clients import Clients
 from harness.proxies import HaProxyReading
+from harness.proxysql import LOAD, READERS
+from harness.proxysqlstandin import any_proxysql
 from harness.restarter import Restarter
+from harness.ways import ALIAS
 from sandbox import now
 
 from .. import servers
 from ..setup.verbs import LIMIT, WithVerbs
+from ..stage import OPTIONS
 from .finding import Published
 
 PLAYBOOK = pathlib.Path(__file__).parents[3] / "resources/samples/ansible/patch.yml"
@@ -79,3 +83,35 @@ class Patching(WithVerbs, Published):
         print(f"longest pause between commits: {max(gap for before, gap in gaps if before):.2f} s in the drain, "
               f"{max(gap for before, gap in gaps if not before):.2f} s from the cut on")
         self.verb(0, "switchover", "shop", "--to", east.address, "--yes")
+
+
+class DrainingOtherRoutes(WithVerbs, Published):
+    """The hostgroups 30 and 40, and the backend `reports`, are not Baton's."""
+
+    needs, begins = ("haproxy",), False
+    settings = Patching.settings
+
+    def make_ways(self) -> list:
+        self.haproxy = HaProxyReading(self.sb.folder, [node.address for node in self.sb.nodes])
+        sample = self.haproxy.sample() + f"backend reports\n  mode tcp\n  server db3 {self.address('n3')}\n"
+        self.haproxy.sample = lambda: sample
+        self.proxysql = any_proxysql(self.sb, OPTIONS.baton, ALIAS)
+        return [self.haproxy, self.proxysql]
+
+    def test_a_drain_is_safe_only_when_nothing_leads_to_the_server(self):
+        n2, n3 = self.sb.node("n2"), self.sb.node("n3")
+        self.proxysql.load([(30, n2.host, n2.port), (30, n3.host, n3.port), (40, n3.host, n3.port)])
+        self.begin_published(ProxySQLReaderHostgroups={ALIAS: str(READERS)})
+        self.await_ok()
+        draining = subprocess.Popen(self.argv("drain", n3.address, "--yes"), stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL)
+        self.addCleanup(draining.kill)
+        self.await_output(f"hostgroup 40 still sends traffic to {n3.address}", "drains")
+        self.assertEqual(self.proxysql.rows(hostgroup=30), [n2.address])
+        self.proxysql.sql(f"UPDATE mysql_servers SET status = 'OFFLINE_SOFT' WHERE hostgroup_id = 40; {LOAD}")
+        self.await_output('backend reports still sends .* "set server reports/db3 state drain"', "drains")
+        self.assertIsNone(draining.poll())
+        self.haproxy.tell("set server reports/db3 state drain")
+        self.assertEqual(draining.wait(LIMIT), 0)
+        self.verb(0, "undrain", n3.address, "--yes")
+        self.wait(lambda: len(self.proxysql.rows(hostgroup=30)) == 2, LIMIT, "the server does not return to its hostgroup")
+        self.assertEqual(self.proxysql.rows(hostgroup=40), [])

@@ -9,9 +9,10 @@ from harness import ways
 from harness.finder import connect
 from harness.program import AWAY
 from harness.proxies import HaProxyReading
-from harness.proxysql import READERS
+from harness.proxysql import LOAD, READERS
 from harness.proxysqlstandin import any_proxysql
 from harness.ways import ALIAS
+from sandbox.topology import WRITER
 
 from ..stage import OPTIONS
 from .finding import LIMIT, Published, is_ended
@@ -91,6 +92,30 @@ class Reading(Published):
         self.assertIn("changed", self.haproxy.tell("set server shop_readers/db1 fqdn localhost"))
         self.command("untag", "-i", self.address("n2"), "-tag", "baton-drained")
         self.await_readers("n2", "n3")
+
+    def test_the_master_serves_reads_while_the_proxies_send_none_to_the_readers(self):
+        def reads_from(*names: str) -> bool:
+            return set(self.proxysql.rows(hostgroup=READERS)) == set(map(self.address, names))
+        self.begin_published(ProxySQLReaderHostgroups={ALIAS: str(READERS)}, ReaderMaxLagSeconds=600)
+        self.await_readers("n2", "n3")
+        self.haproxy.tell("set weight shop_readers/db1 0")
+        self.proxysql.sql(f"UPDATE mysql_servers SET weight = 0 WHERE port = {self.sb.node('n2').port}; {LOAD}")
+        self.command("tag", "-i", self.address("n3"), "-tag", "baton-drained")
+        self.wait(lambda: reads_from("n1", "n2") and self.address("n1") in self.haproxy.readers(), LIMIT, "the master is no reader")
+        with connect(self.haproxy.read_address, LIMIT) as connection, contextlib.closing(self.proxysql.session(READERS)) as session:
+            self.assertEqual(session.execute("SELECT @@port"), ((self.sb.master.port,),))
+            connection.ping(reconnect=False)
+        self.command("untag", "-i", self.address("n3"), "-tag", "baton-drained")
+        self.await_readers("n2", "n3")
+        if self.kind.family != "mariadb":  # ProxySQL 2.7 cannot read the lag of MySQL 8.4
+            return
+        self.sb.master.sql(f"GRANT REPLICA MONITOR ON *.* TO {WRITER}")
+        self.proxysql.set_variable("mysql-monitor_replication_lag_interval", "1000")
+        self.proxysql.sql(f"UPDATE mysql_servers SET max_replication_lag = 3 WHERE hostgroup_id = {READERS}; {LOAD}")
+        self.command("delay-replication", "-i", self.address("n3"), "-duration", "300s")
+        self.sb.master.sql("CREATE DATABASE late")
+        self.wait(lambda: reads_from("n1", "n2"), LIMIT, "the master does not stand in for a reader that ProxySQL shuns")
+        self.command("delay-replication", "-i", self.address("n3"), "-duration", "0s")
 
     def test_the_lag_limit_and_the_fallback_are_those_of_the_configuration(self):
         self.begin_published(ProxySQLReaderHostgroups={ALIAS: str(READERS)}, ReaderMaxLagSeconds=2, ReaderFallback="best")

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/topology/drainedservers.h"
 #include "server/background/publishing/masterpublisher.h"
 #include "tests/support/loglines.h"
 #include "tests/support/testmain.h"
@@ -18,7 +19,7 @@ class TstPublishedRoutes : public QObject
     struct Target {
         PublishedMasters entries;
         Duration delay{};
-        QString refusal;
+        QString refusal, otherRoute;
         int connections = 0;
     };
     class Client final : public Destination
@@ -32,6 +33,10 @@ class TstPublishedRoutes : public QObject
                 return Error{ErrorCode::Refused, m_target.refusal};
             m_target.entries.insert(entry.name, entry);
             return Done{};
+        }
+        Status checkDrained(const PublishedMaster &, const InstanceKey &) override
+        {
+            return m_target.otherRoute.isEmpty() ? Status(Done{}) : Error{ErrorCode::Conflict, m_target.otherRoute};
         }
 
     private:
@@ -367,6 +372,19 @@ private Q_SLOTS:
         site.publisher.setDrainedHosts({u"N2"_s});
         QCOMPARE(site.publisher.pendingRoute(site.cluster()), QString());
         QCOMPARE(site.publisher.publishing().destinations.size(), 1);
+    }
+
+    void aDrainWaitsUntilEachProxyHasShownThatNothingLeadsToItsServer()
+    {
+        Site site;
+        site.proxy.otherRoute = u"hostgroup 30"_s;
+        site.server('b').marks.tags.insert(kDrainTag.toString(), toString(DrainPhase::Draining));
+        QCOMPARE(site.publisher.pendingRoute(site.cluster()), u"proxy: it may still send traffic to b:3306"_s);
+        site.tick();
+        QCOMPARE(site.publisher.pendingRoute(site.cluster()), u"proxy: hostgroup 30"_s);
+        QVERIFY(site.publisher.wrongRoutes(site.cluster()).isEmpty());
+        site.server('b').marks.tags.insert(kDrainTag.toString(), toString(DrainPhase::Safe));
+        QCOMPARE(site.publisher.pendingRoute(site.cluster()), QString());
     }
 
     void aServerIsDrainedOnceAllDestinationsHaveReadersWithoutIt()

@@ -15,7 +15,7 @@ public:
         InstanceKey address;
         int state = kReady;
         QString health = QStringLiteral("no check");
-        int failedConnections = 0;
+        int failedConnections = 0, weight = 1;
     };
     struct Session {
         QString server;
@@ -157,13 +157,17 @@ private:
         QString rows;
         for (const auto &[title, server] : worker.servers.asKeyValueRange()) {
             if (title.section(u'/', 0, 0) == backend)
-                rows += QStringLiteral("%1 %2 %3 %4 %5\n")
+                rows += QStringLiteral("%1 %2 %3 %4 %5 %6 %7\n")
                             .arg(backend, title.section(u'/', 1), server.address.host)
                             .arg(server.state)
-                            .arg(server.address.port);
+                            .arg(server.address.port)
+                            .arg(server.health == u"DOWN" ? 0 : 2)
+                            .arg(server.weight);
         }
-        return rows.isEmpty() ? QStringLiteral("Can't find backend.\n")
-                              : QStringLiteral("1\n# be_name srv_name srv_addr srv_admin_state srv_port\n") + rows;
+        return rows.isEmpty()
+            ? QStringLiteral("Can't find backend.\n")
+            : QStringLiteral("1\n# be_name srv_name srv_addr srv_admin_state srv_port srv_op_state srv_uweight\n")
+                + rows;
     }
     static QString listed(const Worker &worker, bool withDetails)
     {
@@ -185,7 +189,8 @@ private:
             const QString backend = title.section(u'/', 0, 0);
             if (section == backend || section == u"-1")
                 csv += QStringLiteral("%1,%2,2,%3,1,%4,%5\n")
-                           .arg(backend, title.section(u'/', 1), server.health,
+                           .arg(backend, title.section(u'/', 1),
+                                server.state == kDrain ? QStringLiteral("DRAIN") : server.health,
                                 QString::number(server.failedConnections), server.address.toString());
         }
         return csv;

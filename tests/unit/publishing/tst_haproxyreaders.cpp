@@ -174,6 +174,18 @@ private Q_SLOTS:
         QCOMPARE(site.ready(), u"23"_s);
     }
 
+    void theMasterGetsReadsWhileNoReaderDoes()
+    {
+        Site site;
+        site.server(2).weight = 0;
+        QCOMPARE(site.deliver({2, 3}), u"23"_s);
+        QCOMPARE(site.deliver({2}), u"12"_s);
+        site.server(3).health = u"DOWN"_s;
+        QCOMPARE(site.deliver({2, 3}), u"123"_s);
+        site.entry.isMasterUnavailable = true;
+        QCOMPARE(site.deliver({2, 3}), u"23"_s);
+    }
+
     void aCheckNamesABackendWithoutReadsAndAMissingReaderButNoProxyThatIsDown()
     {
         Site site;
@@ -187,7 +199,8 @@ private Q_SLOTS:
         QCOMPARE(trouble(), u"backend shop_readers lacks the reader 10.0.0.4:3306; add it there, and reload HAProxy"_s);
         site.deliver({2});
         site.server(2).state = Site::kMaintenance;
-        QCOMPARE(trouble(), u"no server of backend shop_readers gets reads"_s);
+        QCOMPARE(trouble(),
+                 u"no server of backend shop_readers gets reads; look at their states and weights"_s.repeated(2));
         site.isDown = true;
         QCOMPARE(trouble(), QString());
     }

@@ -58,6 +58,19 @@ class TstHaProxyWriter : public QObject
     const InstanceKey m_named{u"db"_s, 3306};
 
 private Q_SLOTS:
+    void aBackendThatStillLeadsToADrainedServerIsNamed()
+    {
+        Site site;
+        site.current.servers[u"reports/db3"_s].address = dbAt(3);
+        site.deliver(dbAt(1));
+        QCOMPARE(troubleIn(site.destination().checkDrained(site.entry, dbAt(2))), QString());
+        QCOMPARE(
+            troubleIn(site.destination().checkDrained(site.entry, dbAt(3))),
+            u"backend reports still sends connections to 10.0.0.3:3306; run \"set server reports/db3 state drain\" there"_s);
+        site.current.servers[u"reports/db3"_s].state = Site::kDrain;
+        QCOMPARE(troubleIn(site.destination().checkDrained(site.entry, dbAt(3))), QString());
+    }
+
     void aNodeThatCeasesToLeadWhileItReadsChangesNothing()
     {
         Site site;

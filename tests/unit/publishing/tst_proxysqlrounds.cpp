@@ -149,6 +149,70 @@ private Q_SLOTS:
         }
     }
 
+    void theMasterServesReadsWhileTheReadersAreShunnedAndForAWhileAfterwards()
+    {
+        BATON_NEEDS_TIME_JUMPS();
+        Proxy proxy(u"(10, 'a'), (20, 'a'), (20, 'b')"_s);
+        proxy.options.readerHostgroups = {{u"shop"_s, 20}};
+        const auto node = proxy.open();
+        PublishedMaster entry = shop("a", {db("b")});
+        QCOMPARE(after(proxy, *node, entry), u"10a 20aOFFLINE_SOFT 20b"_s);
+        proxy.run(u"UPDATE runtime_mysql_servers SET status = 'SHUNNED' WHERE hostname = 'b'"_s);
+        entry.isMasterUnavailable = true;
+        QCOMPARE(after(proxy, *node, entry), u"10a 20aOFFLINE_SOFT 20bSHUNNED"_s);
+        entry.isMasterUnavailable = false;
+        for (const QString &rows : {u"10a 20a 20b"_s, u"10a 20a 20b"_s, u"10a 20aOFFLINE_SOFT 20b"_s}) {
+            QCOMPARE(after(proxy, *node, entry), rows); // the load has lifted the shunning
+            VirtualTime::pass(10s);
+        }
+    }
+
+    void theMasterServesReadsWhileNoReaderHasAWeightAndGetsOneMeanwhile()
+    {
+        Proxy proxy(u"(10, 'a'), (20, 'a'), (20, 'b'), (20, 'c')"_s,
+                    u"weight = 0, comment = 'x' WHERE hostgroup_id = 20 AND hostname <> 'c'"_s);
+        proxy.options.readerHostgroups = {{u"shop"_s, 20}};
+        const QString columns = u"hostgroup_id || hostname || weight || replace(status, 'ONLINE', '') || comment"_s;
+        for (const InstanceKey &reader : {db("b"), db("a")}) {
+            QVERIFY(proxy.deliver(shop("a", {reader}), columns).startsWith(u"10a1 20a1[Baton: was weight 0]x 20b0"));
+            QCOMPARE(proxy.trouble(shop("a", {reader})), QString());
+            QCOMPARE(proxy.deliver(shop("a", {db("b"), db("c")}), columns), u"10a1 20a0OFFLINE_SOFTx 20b0x 20c1"_s);
+        }
+    }
+
+    void aReaderHostgroupInWhichEvenTheMasterIsShunnedIsReported()
+    {
+        Proxy proxy(u"(10, 'a'), (20, 'a'), (20, 'b')"_s);
+        proxy.options.readerHostgroups = {{u"shop"_s, 20}};
+        proxy.run(u"UPDATE runtime_mysql_servers SET status = 'SHUNNED' WHERE hostgroup_id = 20"_s);
+        QVERIFY(proxy.trouble(shop("a", {db("b")})).startsWith(u"no server of hostgroup 20 gets reads"));
+    }
+
+    void aDrainedServerLeavesEachHostgroupThatHasAnotherOneAndTheRestIsNamed()
+    {
+        Proxy proxy(u"(10, 'a'), (30, 'b'), (30, 'c'), (40, 'c')"_s);
+        PublishedMaster entry = shop("a");
+        entry.replicaNames = {db("b"), db("c")};
+        entry.drainedNames = {{db("c"), {db("c")}}};
+        const auto node = proxy.open();
+        QCOMPARE(after(proxy, *node, entry), u"10a 30b 30cOFFLINE_SOFT 40c"_s);
+        QVERIFY(
+            troubleIn(node->checkDrained(entry, db("c"))).startsWith(u"hostgroup 40 still sends traffic to c:3306"));
+
+        proxy.run(u"UPDATE mysql_servers SET status = 'OFFLINE_SOFT' WHERE hostgroup_id = 40"_s);
+        proxy.copyTo(u"runtime_"_s);
+        entry.drainedNames.insert(db("b"), {db("b")});
+        QCOMPARE(after(proxy, *node, entry), u"10a 30b 30cOFFLINE_SOFT 40cOFFLINE_SOFT"_s);
+        QVERIFY(node->checkDrained(entry, db("c")).ok() && !node->checkDrained(entry, db("b")).ok());
+
+        entry.drainedNames.clear();
+        entry.replicaNames.remove(db("c"));
+        QCOMPARE(after(proxy, *proxy.open(), entry), u"10a 30b 30cOFFLINE_SOFT 40cOFFLINE_SOFT"_s);
+        entry.replicaNames << db("c");
+        QCOMPARE(after(proxy, *proxy.open(), entry), u"10a 30b 30c 40cOFFLINE_SOFT"_s);
+        QCOMPARE(proxy.rows(u"disk_"_s, u"comment"_s).trimmed(), QString());
+    }
+
     void theReadersStayWhileTheMasterIsInDoubt()
     {
         for (const auto doubt : {&PublishedMaster::isWithdrawn, &PublishedMaster::onlyRestores}) {
