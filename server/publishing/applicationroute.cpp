@@ -5,6 +5,8 @@
 #include "model/text/printable.h"
 
 #include <QDeadlineTimer>
+#include <algorithm>
+#include <array>
 #include <thread>
 
 namespace baton {
@@ -14,6 +16,57 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr Duration kRouteCheckInterval = 5s;
+
+struct Login {
+    std::optional<ServerFault> fault;
+    bool isAborted = false; ///< it has failed, and this side has broken off a handshake that a server had begun
+};
+
+bool isAbort(const std::optional<ServerFault> &fault)
+{
+    constexpr int kFirstClientError = 2000, kLastClientError = 2999;
+    constexpr std::array kNotConnected{2002, 2003, 2005};
+    if (!fault || std::ranges::contains(kNotConnected, fault->number) || fault->said.contains(u"initial communication"))
+        return false;
+    return fault->number == kPluginNotAllowed
+        || (fault->number >= kFirstClientError && fault->number <= kLastClientError);
+}
+
+/// Behind a proxy, the certificate is for another name than the address. Verifying it would protect nothing, since the first attempt is
+/// made without TLS. Only a password in clear text needs verified TLS.
+Login logIn(ServerConnection &connection, const ServerLogin &login, ServerTls tls)
+{
+    constexpr int kDenied = 1045, kNeedsTls = 3159;
+    const std::optional<ServerFault> plain = connection.open(login);
+    if (!plain || (plain->number != kDenied && plain->number != kNeedsTls && plain->number != kPluginNotAllowed))
+        return {plain, isAbort(plain)};
+    tls.verify = tls.verify && plain->number == kPluginNotAllowed;
+    ServerLogin secure = login;
+    secure.tls = &tls;
+    const std::optional<ServerFault> second = connection.open(secure);
+    if (!second)
+        return {};
+    return {plain->number == kNeedsTls ? second : plain, isAbort(plain) || isAbort(second)};
+}
+
+QString textOf(const ServerFault &fault, const ServerLogin &login)
+{
+    return u"%1:%2: %3"_s.arg(login.host, QString::number(login.port), fault.said);
+}
+
+Result<QStringList> firstColumnOf(ServerConnection &connection, const ServerLogin &login, const QStringList &statements)
+{
+    QStringList values;
+    const auto read = [&values](ServerRows &rows) {
+        while (rows.next())
+            values << QString::fromUtf8(rows.cell(0));
+    };
+    for (const QString &statement : statements) {
+        if (const std::optional<ServerFault> fault = connection.ask(statement, read))
+            return Error{ErrorCode::Refused, textOf(*fault, login)};
+    }
+    return values;
+}
 
 class ApplicationRoute final : public Destination
 {
@@ -31,10 +84,14 @@ public:
     {
         if (entry.name != m_cluster || entry.masterIdentity.isEmpty())
             return Done{};
+        // A master that hangs would count each attempt as an aborted handshake when it goes on.
+        if (entry.isMasterUnavailable)
+            return entry.masterIdentity == m_master ? m_result : Done{};
         const QString before = std::exchange(m_master, entry.masterIdentity);
         if (before == m_master && !m_nextCheck.hasExpired())
             return m_result;
-        m_nextCheck = QDeadlineTimer(kRouteCheckInterval - 1s);
+        if (before != m_master)
+            m_pauseAfterAbort = kRouteCheckInterval;
         m_result = checkResponder(entry);
         if (!m_result.ok() && before != m_master) { // proxies and hooks get the new master at the same moment
             std::this_thread::sleep_for(1s);
@@ -44,15 +101,33 @@ public:
     }
 
 private:
-    Status checkResponder(const PublishedMaster &entry) const
+    Status checkResponder(const PublishedMaster &entry)
     {
         ServerConnection connection;
-        // A transaction keeps a proxy from sending the query to a reader.
-        const Result<QStringList> found = askAsApplication(
-            connection, m_login, m_tls,
-            {u"BEGIN"_s, u"SELECT CONCAT(@@hostname, ':', @@port, ' (server_id ', @@server_id, ')')"_s, u"ROLLBACK"_s});
+        m_nextCheck = QDeadlineTimer(kRouteCheckInterval - 1s);
+        const QString failure = u"Baton's test connection as %1 fails"_s.arg(m_login.user);
+        const Login login = logIn(connection, m_login, m_tls);
+        if (login.isAborted) {
+            // The server counts these until a login from that host succeeds, and blocks the host at max_connect_errors.
+            // With this growth, the tenth comes after 20 days, and the fifteenth never.
+            constexpr int kGrowth = 4;
+            m_nextCheck = QDeadlineTimer(m_pauseAfterAbort *= kGrowth);
+            return Error{ErrorCode::Refused,
+                         u"%1: %2; it waits %3, so that the server does not block the proxy's host"_s.arg(
+                             failure, textOf(*login.fault, m_login), toHumanText(m_pauseAfterAbort))};
+        }
+        if (login.fault)
+            return Error{ErrorCode::Refused, u"%1: %2"_s.arg(failure, textOf(*login.fault, m_login))};
+        m_pauseAfterAbort = kRouteCheckInterval;
+        // The transaction and the parentheses keep a proxy from sending the query to a reader, and the time from caching it.
+        const Result<QStringList> found =
+            firstColumnOf(connection, m_login,
+                          {u"START TRANSACTION"_s,
+                           u"(SELECT CONCAT(@@hostname, ':', @@port, ' (server_id ', @@server_id, ')'), %1)"_s.arg(
+                               QDeadlineTimer::current().deadlineNSecs()),
+                           u"ROLLBACK"_s});
         if (!found)
-            return found.error().within(u"Baton's test connection as %1 fails"_s.arg(m_login.user));
+            return found.error().within(failure);
         return found->value(0) == entry.masterIdentity ? Status(Done{})
                                                        : leadsElsewhere(printable(found->value(0)), entry);
     }
@@ -63,6 +138,7 @@ private:
     QString m_master; ///< the identity that m_result is for
     Status m_result = Done{};
     QDeadlineTimer m_nextCheck; ///< also after an error, which would otherwise be retried every second
+    Duration m_pauseAfterAbort = kRouteCheckInterval;
 };
 
 } // namespace
@@ -75,23 +151,9 @@ ServerTls applicationTls(const Settings &settings)
 Result<QStringList> askAsApplication(ServerConnection &connection, const ServerLogin &login, const ServerTls &tls,
                                      const QStringList &statements)
 {
-    constexpr int kDenied = 1045, kNeedsTls = 3159;
-    std::optional<ServerFault> fault = connection.open(login);
-    if (fault && (fault->number == kDenied || fault->number == kNeedsTls || fault->number == kPluginNotAllowed)) {
-        ServerLogin secure = login;
-        secure.tls = &tls;
-        if (const auto second = connection.open(secure); !second || fault->number == kNeedsTls)
-            fault = second;
-    }
-    QStringList values;
-    for (qsizetype next = 0; !fault && next < statements.size(); ++next)
-        fault = connection.ask(statements[next], [&values](ServerRows &rows) {
-            while (rows.next())
-                values << QString::fromUtf8(rows.cell(0));
-        });
-    if (fault)
-        return Error{ErrorCode::Refused, u"%1:%2: %3"_s.arg(login.host, QString::number(login.port), fault->said)};
-    return values;
+    if (const std::optional<ServerFault> fault = logIn(connection, login, tls).fault)
+        return Error{ErrorCode::Refused, textOf(*fault, login)};
+    return firstColumnOf(connection, login, statements);
 }
 
 DestinationSpec applicationRoute(const ApplicationAddress &address, const Settings &settings)

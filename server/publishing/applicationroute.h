@@ -11,7 +11,7 @@ namespace baton {
 /// For an application's account: the servers' CAs, and no client certificate.
 ServerTls applicationTls(const Settings &settings);
 
-/// Connects, with `tls` if the login fails without it. Runs the statements, and returns the first column of their rows.
+/// Connects, with `tls` if the login fails without it; that is verified only for a password in clear text. Runs the statements, and returns the first column of their rows.
 Result<QStringList> askAsApplication(ServerConnection &connection, const ServerLogin &login, const ServerTls &tls,
                                      const QStringList &statements);
 

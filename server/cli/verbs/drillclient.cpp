@@ -30,7 +30,8 @@ Status DrillClient::checkLeadsTo(Session &server) const
     const QString lock = randomToken();
     ServerConnection connection;
     BATON_TRY(names,
-              ask(connection, {u"BEGIN"_s, u"SELECT CONCAT(@@hostname, ':', @@port), GET_LOCK('%1', 0)"_s.arg(lock)}));
+              ask(connection,
+                  {u"START TRANSACTION"_s, u"SELECT CONCAT(@@hostname, ':', @@port), GET_LOCK('%1', 0)"_s.arg(lock)}));
     const Answer answer = server.ask(u"SELECT IS_FREE_LOCK('%1') AS free"_s.arg(lock));
     if (answer.error)
         return *answer.error;
@@ -55,7 +56,7 @@ Status DrillClient::start()
     ServerConnection connection;
     BATON_CHECK(ask(connection,
                     {u"CREATE TABLE IF NOT EXISTS baton_drill (id BIGINT PRIMARY KEY) ENGINE=InnoDB"_s,
-                     u"DELETE FROM baton_drill"_s, u"INSERT INTO baton_drill VALUES (0)"_s, u"BEGIN"_s,
+                     u"DELETE FROM baton_drill"_s, u"INSERT INTO baton_drill VALUES (0)"_s, u"START TRANSACTION"_s,
                      u"SELECT id FROM baton_drill"_s}));
     m_lastAcknowledged = m_ports.clock.now();
     m_writer = std::jthread([this](const std::stop_token &stop) { write(stop); });
@@ -104,7 +105,7 @@ Result<qint64> DrillClient::countLost() const
     QSet<qint64> missing = m_rows;
     lock.unlock();
     ServerConnection connection;
-    BATON_TRY(found, ask(connection, {u"BEGIN"_s, u"SELECT id FROM baton_drill"_s}));
+    BATON_TRY(found, ask(connection, {u"START TRANSACTION"_s, u"SELECT id FROM baton_drill"_s}));
     for (const QString &row : std::as_const(found))
         missing.remove(row.toLongLong());
     return missing.size();

@@ -3,6 +3,7 @@
 """Proxies and stores as in production: reloaded, shared, behind sockets and certificates, with their own names for servers."""
 
 import pathlib
+import shutil
 
 from harness import ApiError
 from harness.finder import connect
@@ -10,9 +11,11 @@ from harness.proxies import HaProxyAsking, HaProxyTold, HaProxyWithoutScript
 from harness.proxysqlstandin import ProxySqlStandIn, any_proxysql
 from harness.stores import Consul, Etcd
 from harness.ways import ALIAS
+from sandbox.topology import WRITER_PASSWORD
 from support import certificates
 
 from ..stage import OPTIONS
+from ..topology.trusting import Certified
 from .finding import LIMIT, SUBMIT, Published, is_ended
 
 
@@ -119,6 +122,25 @@ class RoutingByProxySqlWithTls(Published):
             self.baton.restart(ProxySQLAdminSSLCAFile=authority, ProxySQLAdminSSLSkipVerify=not authority)
             self.baton.discover("n1")
             self.assertIn(self.sb.master.address, str(self.baton.get(SUBMIT, LIMIT)))
+
+
+class AddressWithTls(Certified, Published):
+    """The address stands for a proxy: the server's certificate is for another name."""
+
+    nodes, flavors = 2, ("mariadb",)
+
+    def make_ways(self) -> list:
+        return []
+
+    def test_the_check_passes_with_the_servers_certificate_and_aborts_no_handshake(self):
+        master = self.sb.master
+        shutil.copy(self.file("elsewhere.pem"), self.file("shown.pem"))
+        master.sql(f"FLUSH LOCAL SSL; CREATE USER app IDENTIFIED BY '{WRITER_PASSWORD}' REQUIRE SSL")
+        self.begin_published(ApplicationAddresses={ALIAS: master.address}, ApplicationUser="app", ApplicationPassword="wrong")
+        self.wait(lambda: "Access denied" in str(self.troubles()), LIMIT, "the wrong password is not reported")
+        self.assertNotIn("does not block", str(self.troubles()))
+        self.baton.restart(ApplicationPassword=WRITER_PASSWORD)
+        self.assertNotIn("route", self.doctor())
 
 
 class RoutingByStores(Published):

@@ -159,6 +159,20 @@ class SharedProxySql(Printing):
         for table in ("mysql_servers", "runtime_mysql_servers", self.proxy.SAVED):
             self.assertEqual([int(row["port"]) for row in self.proxy.sql(f"SELECT port FROM {table} ORDER BY port")], [1, 2])
 
+    def test_query_rules_and_the_sql_mode_cause_no_false_alarm_at_an_address(self):
+        self.assertEqual(self.run_printed(), 0)
+        self.proxy.sql("UPDATE mysql_users SET transaction_persistent = 0; LOAD MYSQL USERS TO RUNTIME")
+        self.proxy.sql("INSERT INTO mysql_query_rules (rule_id, active, match_digest, destination_hostgroup, cache_ttl, apply) VALUES "
+                       f"(1, 1, '^SELECT', {READERS}, NULL, 1), (2, 1, 'SELECT', NULL, 600000, 1); LOAD MYSQL QUERY RULES TO RUNTIME")
+        self.wait(lambda: len(self.proxy.rows(hostgroup=READERS)) == 2, LIMIT, "the readers are not published")
+        for node in self.sb.nodes if self.kind.family == "mariadb" else []:
+            node.sql("SET GLOBAL sql_mode = 'ORACLE'")
+        self.baton.restart(ApplicationAddresses={ALIAS: self.proxy.clients}, ApplicationUser=WRITER, ApplicationPassword=WRITER_PASSWORD)
+        self.assertNotIn("route", self.doctor())
+        self.await_published(self.switch(self.sb.master))
+        self.wait(lambda: self.masters()["masters"][0]["routes"].get(self.proxy.clients) == "" and "route" not in self.doctor(), LIMIT,
+                  "the address is reported")
+
     def test_a_writable_replica_gets_no_writes_from_the_monitor(self):
         self.assertEqual(self.run_printed(), 0)
         self.proxy.start_monitor()

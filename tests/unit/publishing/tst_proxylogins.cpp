@@ -24,7 +24,7 @@ class TstProxyLogins : public QObject
     static ScriptedServer::Answers leadingTo(QList<QByteArray> servers)
     {
         return [servers = std::move(servers)](const QByteArray &statement) mutable {
-            if (!statement.startsWith("SELECT"))
+            if (!statement.contains("SELECT"))
                 return ScriptedServer::Row();
             return ScriptedServer::Row{{"identity", servers.size() > 1 ? servers.takeFirst() : servers.first()}};
         };
@@ -94,7 +94,43 @@ private Q_SLOTS:
         QCOMPARE(address.visits(), 4);
     }
 
-    void aServerThatRequiresTlsIsReportedWithTheErrorOfTls()
+    void abortedHandshakesStayFarBelowTheServersLimit()
+    {
+        BATON_NEEDS_TIME_JUMPS();
+        const int listener = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+        const auto route = routeAt({u"127.0.0.1"_s, listenAnywhere(listener)});
+        std::atomic<int> handshakes = 0;
+        std::thread server([&] {
+            for (int client = 0; (client = ::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC)) >= 0; ::close(client)) {
+                ++handshakes;
+                FakeServer::send(client, FakeServer::packet(0, FakeServer::greeting()));
+                FakeServer::received(client);
+            }
+        });
+        const StillTime time;
+        QString trouble;
+        for (int hour = 0; hour < 7 * 24; ++hour) {
+            trouble = troubleOf(*route, u"a"_s);
+            StillTime::pass(1h);
+        }
+        ::shutdown(listener, SHUT_RDWR);
+        server.join();
+        ::close(listener);
+        QCOMPARE(handshakes.load(), 9);
+        QVERIFY2(trouble.endsWith(u"so that the server does not block the proxy's host"), qPrintable(trouble));
+    }
+
+    void anAddressIsNotTriedWhileTheMasterIsUnavailable()
+    {
+        const ScriptedServer address({denial()});
+        PublishedMaster entry = m_shop;
+        entry.masterIdentity = u"a"_s;
+        entry.isMasterUnavailable = true;
+        QVERIFY(routeAt(address.key())->checkTraffic(entry).ok());
+        QCOMPARE(address.visits(), 0);
+    }
+
+    void aHandshakeIsCompletedEvenIfTheServerOffersNoTls()
     {
         const int listener = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
         ServerLogin login;
@@ -112,7 +148,7 @@ private Q_SLOTS:
         ::shutdown(listener, SHUT_RDWR);
         server.join();
         ::close(listener);
-        QVERIFY2(trouble.contains(u"SSL"), qPrintable(trouble));
+        QVERIFY2(trouble.endsWith(u"Insecure transport"), qPrintable(trouble));
     }
 
     void theAdminConnectionIsKeptAndOpenedAgainWhenItBreaks()
