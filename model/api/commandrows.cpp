@@ -390,7 +390,7 @@ std::vector<CommandSection> commandRows() // NOLINT(readability-function-size): 
     }},
     {"Key-value", {
         {"submit-masters-to-kv-stores", "", Writes, "Publish masters in kv_store, and in every store and proxy", "",
-         {PerInstance, "-i -alias"}, {"submit-masters-to-kv-stores/{a?}", Print::KeyValues},
+         {PerInstance, "-i -alias", kAlsoWithRaft}, {"submit-masters-to-kv-stores/{a?}", Print::KeyValues},
          {{Id::SubmitMastersToKvStores, "", Write, Leader,
            {"/api/submit-masters-to-kv-stores", "/api/submit-masters-to-kv-stores/:clusterHint"}, {}, Response, "[KVPair]|null", ""}}},
     }},

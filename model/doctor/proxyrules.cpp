@@ -21,11 +21,9 @@ static QString proxiesWith(const Subject &s, bool ProxyFacts::*fact)
 
 Advice wrongRoute(const ProxyFacts &proxy)
 {
-    return {
-        QStringLiteral("Applications may not find the master through %1, and failovers may not be published there: %2.")
-            .arg(proxy.name, proxy.error),
-        QStringLiteral("Fix that cause, and check that the Baton service runs. It then updates %1 by itself.")
-            .arg(proxy.name)};
+    return {QStringLiteral("Applications may not reach the right server through %1: %2.").arg(proxy.name, proxy.error),
+            QStringLiteral("Fix that cause, and check that the Baton service runs. It then updates %1 by itself.")
+                .arg(proxy.name)};
 }
 
 Verdict proxyRestart(const Subject &s)

@@ -46,6 +46,7 @@ baton_add_library(baton_cli
     tools/haproxykeys.cpp
     tools/haproxyretries.cpp
     tools/proxycommand.cpp
+    tools/reportedroutes.cpp
     verbs/changes.cpp
     verbs/drain.cpp
     verbs/drill.cpp

@@ -12,6 +12,7 @@
 #include "server/publishing/haproxyrelay.h"
 #include "server/publishing/jsonendpoint.h"
 #include "server/publishing/proxysql.h"
+#include "server/publishing/servernameindex.h"
 #include "server/publishing/zookeeper.h"
 
 #include <QSysInfo>
@@ -193,6 +194,25 @@ Status deliverOnce(const QList<DestinationSpec> &specs, const QString &prefix, c
             errors << done.error().message;
     }
     return errors.isEmpty() ? Status(Done{}) : Error{ErrorCode::Unreachable, errors.join(u"; ")};
+}
+
+Status releaseHeldTraffic(const Settings &settings, const QList<ClusterPtr> &clusters)
+{
+    QList<PublishedMaster> entries;
+    for (const ClusterPtr &cluster : clusters) {
+        const ServerPtr master = cluster->master();
+        if (!master || !master->observation.valid() || master->instance.readOnly || isLostInRecovery(master->marks))
+            continue;
+        entries << withNames({cluster->alias.isEmpty() ? cluster->name : cluster->alias, master->key()}, cluster);
+        entries.last().onlyRestores = true;
+    }
+    if (entries.isEmpty())
+        return Error{
+            ErrorCode::Conflict,
+            u"nothing is released, because no writable master was found; `explain` shows the state of a cluster"_s};
+    QList<DestinationSpec> proxies = destinationsOf(settings);
+    proxies.removeIf([](const DestinationSpec &spec) { return !spec.holds; });
+    return deliverOnce(proxies, {}, entries);
 }
 
 } // namespace baton

@@ -24,4 +24,8 @@ QList<WebhookSpec> webhooksOf(const Settings &settings, const Clock &clock);
 /// Delivers the entries to all of them and their branches in parallel, and waits. The error names each one that has failed.
 Status deliverOnce(const QList<DestinationSpec> &specs, const QString &prefix, const QList<PublishedMaster> &entries);
 
+/// Ends the holds on the writable masters of these clusters, and changes no other route. So it needs no quorum, and does no harm if this
+/// node has missed a failover. Fails if no master is writable.
+Status releaseHeldTraffic(const Settings &settings, const QList<ClusterPtr> &clusters);
+
 } // namespace baton

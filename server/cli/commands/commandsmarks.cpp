@@ -358,6 +358,11 @@ Status submitMastersToKvStores(const CommandContext &context)
         for (ClusterPtr &cluster : clusters)
             cluster = withProbedMaster(context, cluster);
     }
+    if (context.settings.raftEnabled && !context.arguments.ignoreRaftSetup) {
+        logWarning(
+            u"With raft, this only releases held traffic. Without -c, the command publishes through the leader."_s);
+        return releaseHeldTraffic(context.settings, clusters);
+    }
     BATON_TRY(entries, CliMarks(context)->submitMasters(context.originator, clusters));
     for (const KeyValue &entry : entries)
         context.out << printable(entry.key) << u':' << entry.value << u'\n';

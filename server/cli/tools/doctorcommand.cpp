@@ -8,6 +8,7 @@
 #include "model/text/printable.h"
 #include "model/topology/clusternaming.h"
 #include "server/cli/tools/doctorrecords.h"
+#include "server/cli/tools/reportedroutes.h"
 #include "server/config/reading/draft.h"
 #include "server/config/reading/textfile.h"
 #include "server/discovery/survey.h"
@@ -68,7 +69,7 @@ ClusterPtr withAlias(const ClusterPtr &cluster, const Settings &settings, const 
 
 /// `unreachable`: by name, the errors of those that are not asked again for other clusters.
 QList<ProxyFacts> askProxies(const ClusterPtr &cluster, const DoctorRecords &records, const Settings &settings,
-                             QHash<QString, Error> &unreachable)
+                             QHash<QString, Error> &unreachable, const ReportedRoutes &reported)
 {
     if (!cluster->master())
         return {};
@@ -88,6 +89,8 @@ QList<ProxyFacts> askProxies(const ClusterPtr &cluster, const DoctorRecords &rec
             << (unreachable.contains(spec.name) ? std::nullopt : factsOf(spec, entry)).value_or(ProxyFacts{spec.name});
         if (!route.ok())
             proxies.last().error = route.error().message;
+        else if (reported && proxies.last().error.isEmpty())
+            proxies.last().error = reported(entry.name, spec.name);
     }
     return proxies;
 }
@@ -121,7 +124,8 @@ Survey surveyWithTrials(const Settings &settings, const QList<InstanceKey> &seed
         seeds, settings, [&](const InstanceKey &key) { return ports.connect(settings, key); }, trial, ports.clock);
 }
 
-Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPorts &ports, bool isBatonsLogin)
+Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPorts &ports, bool isBatonsLogin,
+                const ReportedRoutes &reported = {})
 {
     settings.mySqlTopologyReadTimeoutSeconds = settings.mySqlDiscoveryReadTimeoutSeconds;
     const DoctorRecords records(settings, ports.clock.wall());
@@ -144,7 +148,7 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
                                       skipped,
                                       fleet,
                                       problemsWithoutMarks(*cluster, policy, survey.rehearsal),
-                                      askProxies(cluster, records, settings, unreachable),
+                                      askProxies(cluster, records, settings, unreachable, reported),
                                       records.protectionOf(*cluster),
                                       records.batonSites(*cluster),
                                       records.durabilityOf(*cluster)};
@@ -352,7 +356,8 @@ Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &por
         BATON_TRY(key, InstanceKey::parse(name, int(settings.defaultInstancePort)));
         seeds << key;
     }
-    Checkup checkup = checkUp(settings, seeds, ports, !arguments.given.contains(u"user"));
+    Checkup checkup =
+        checkUp(settings, seeds, ports, !arguments.given.contains(u"user"), reportedRoutes(arguments, ports));
     if (arguments.given.contains(u"user"))
         nameLoginFlags(checkup);
     return checkup;

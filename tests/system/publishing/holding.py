@@ -4,6 +4,7 @@
 
 import concurrent.futures
 import contextlib
+import subprocess
 
 from sandbox.flavours.base import IS_READ_ONLY
 
@@ -154,6 +155,26 @@ class HoldingWithRaft(Held, Grouped):
         self.baton.kill9()
         self.follow_leader()
         self.await_published(self.sb.master)
+        self.assert_master("n1")
+
+    def test_a_command_releases_the_traffic_without_a_quorum(self):
+        self.baton.settings["PreFailoverProcesses"] = ["sleep 20"]
+        self.begin_published()
+        self.switch_until_held()
+        survivor, follower = self.group.others(self.baton)
+        down = (self.baton, follower)
+        for node in down:
+            node.kill9()
+        argv = [survivor.binary, "-config", str(survivor.config), "-c", "submit-masters-to-kv-stores", "-alias", ALIAS]
+        refused = subprocess.run(argv, capture_output=True, text=True, timeout=LIMIT, check=False)
+        self.assertIn("nothing is released", refused.stderr)
+        self.await_held()
+        self.sb.master.sql("SET GLOBAL read_only = 0")
+        subprocess.run(argv, capture_output=True, timeout=LIMIT, check=False)  # it fails for the proxies of the other nodes
+        self.assertEqual([published(proxy) for proxy in self.ways], [self.sb.master.address] * 2)
+        for node in down:
+            node.start()
+        self.follow_leader()
         self.assert_master("n1")
 
     def test_a_leader_that_loses_its_quorum_releases_the_traffic(self):

@@ -105,6 +105,7 @@ class SharedHaProxy(Printing):
                 client.recv(1)
             return f"its connections to {self.sb.master.address} fail" in str(self.troubles())
         self.wait(fails, LIMIT, "a proxy that cannot reach the master is not reported")
+        self.wait(lambda: fails() and "its connections to" in str(self.doctor().get("route")), LIMIT, "doctor does not ask the service")
         self.proxy.reload_with(text)
         self.await_delivered()
         self.proxy.tell("disable frontend shop")
