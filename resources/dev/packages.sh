@@ -5,7 +5,7 @@
 # Installs missing Debian packages. Nothing is asked of the network when nothing is missing.
 
 packages_build="libc6-dev binutils ca-certificates ninja-build ccache pkg-config git qt6-base-dev qt6-httpserver-dev qt6-websockets-dev
-  libqt6sql6-mysql libqt6sql6-sqlite libmariadb-dev libssl-dev zlib1g-dev libgl-dev libuv1-dev liblz4-dev
+  libqt6sql6-mysql libqt6sql6-sqlite libmariadb-dev libssl-dev libcrypt-dev zlib1g-dev libgl-dev libuv1-dev liblz4-dev
   libzookeeper-mt-dev prometheus-cpp-dev"
 packages_console="qt6-declarative-dev qt6-declarative-dev-tools qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools qt6-svg-dev qtkeychain-qt6-dev
   libqt6quickshapes6 qml6-module-qtqml qml6-module-qtqml-models qml6-module-qtqml-workerscript qml6-module-qtquick
@@ -13,7 +13,7 @@ packages_console="qt6-declarative-dev qt6-declarative-dev-tools qt6-tools-dev qt
   qml6-module-qtquick-window qml6-module-qttest qt6-qpa-plugins fonts-dejavu-core libgl1-mesa-dri"
 packages_screen="xvfb xauth fonts-noto-cjk"
 packages_desktop="dbus-daemon dbus-bin gnome-keyring dunst"
-packages_demo="mariadb-server python3 python3-pymysql python3-cryptography python3-jsonschema iproute2 curl jq sqlite3"
+packages_demo="mariadb-server python3 python3-pymysql python3-cryptography python3-jsonschema iproute2 curl jq sqlite3 apache2-utils"
 packages_pointing="bind9 bind9-dnsutils iputils-arping"
 packages_firewall="iptables"
 packages_distance="vde-switch vde-wirefilter"

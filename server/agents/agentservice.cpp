@@ -74,7 +74,7 @@ public:
         , m_edge(
               EdgeLimits{.maxConnections = kMostConnections},
               [this](const HttpRequest &request, const Responder &responder) { servePort(request, responder); },
-              [](const HttpRequest &) { return std::optional(notFound()); }, {})
+              [](const HttpRequest &, const UpgradeVerdict &verdict) { verdict(notFound()); }, {})
         , m_tls(options.listenerTls, m_edge, context.clock)
     {
         m_timer.callOnTimeout([this] { tick(); });

@@ -40,6 +40,7 @@ baton_add_library(baton_api
     reply.cpp
     router.cpp
     auth/sites.cpp
+    auth/personallogins.cpp
   LINK baton_edge baton_ha baton_usecases)
 
 # The web page, under :/web/. It shares the console's texts and translations of what the service reports.

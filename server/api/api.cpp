@@ -77,16 +77,22 @@ struct Api::Asked {
 
 void Api::handle(const HttpRequest &request, const Responder &responder)
 {
-    auto identified = m_guard.identify(request);
-    if (auto *stranger = std::get_if<HttpReply>(&identified))
-        return responder.answer(std::move(*stranger));
+    m_guard.identify(request, [this, request, responder](std::variant<Caller, HttpReply> identified) {
+        if (auto *stranger = std::get_if<HttpReply>(&identified))
+            return responder.answer(std::move(*stranger));
+        route(request, std::get<Caller>(std::move(identified)), responder);
+    });
+}
+
+void Api::route(const HttpRequest &request, Caller caller, const Responder &responder)
+{
     const QByteArray &method = request.head.method;
     auto match =
         method == "GET" || method == "HEAD" || method == "POST" ? m_router.match(request.head.path) : std::nullopt;
     if (!match)
         return responder.answer(textReply(404, "404 page not found"));
     const Operation &operation = *match->operation;
-    const Asked asked{request, std::move(*match), std::get<Caller>(std::move(identified))};
+    const Asked asked{request, std::move(*match), std::move(caller)};
     if (auto reply = refusal(request, operation, asked.caller))
         return responder.answer(std::move(*reply));
     if (!m_proxy || operation.where == Where::Here)
@@ -135,18 +141,19 @@ void Api::serve(const Asked &asked, const Responder &responder) const
                     responder);
 }
 
-std::optional<HttpReply> Api::judgeUpgrade(const HttpRequest &request)
+void Api::judgeUpgrade(const HttpRequest &request, const UpgradeVerdict &verdict)
 {
-    auto identified = m_guard.identify(request);
-    if (auto *stranger = std::get_if<HttpReply>(&identified))
-        return std::move(*stranger);
-    const auto match = m_router.match(request.head.path);
-    if (!match || match->operation->packing != Packing::WebSocket)
-        return textReply(404, "404 page not found");
-    // Browsers let any page open a WebSocket anywhere; what the feed tells is not for other sites.
-    if (isCrossSite(request.head))
-        return textReply(403, "A page of another site may not read this feed.\n");
-    return std::nullopt;
+    m_guard.identify(request, [this, head = request.head, verdict](std::variant<Caller, HttpReply> identified) {
+        if (auto *stranger = std::get_if<HttpReply>(&identified))
+            return verdict(std::move(*stranger));
+        const auto match = m_router.match(head.path);
+        if (!match || match->operation->packing != Packing::WebSocket)
+            return verdict(textReply(404, "404 page not found"));
+        // Browsers let any page open a WebSocket anywhere; what the feed tells is not for other sites.
+        if (isCrossSite(head))
+            return verdict(textReply(403, "A page of another site may not read this feed.\n"));
+        verdict(std::nullopt);
+    });
 }
 
 } // namespace baton

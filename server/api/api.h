@@ -27,8 +27,8 @@ struct ApiRequest {
     QString value(std::string_view name) const { return match.value(name); }
     bool has(std::string_view name) const { return match.has(name); }
     QString query(const QString &name) const;
-    /// The user that authentication found; empty when the request gives none.
-    const QString &user() const { return caller.user; }
+    /// Who has sent it, as the audit names them; empty when the request does not say.
+    QString user() const { return caller.author(); }
     /// The parameters `:host` and `:port` as a key.
     Result<InstanceKey> key() const { return key("host", "port"); }
     /// The same of other parameters.
@@ -62,9 +62,8 @@ public:
     bool binds(OperationId id) const { return m_handlers.contains(id); }
 
     void handle(const HttpRequest &request, const Responder &responder);
-    /// The answer that refuses a WebSocket handshake, because it is not for the feed or its sender may not read that; nothing when
-    /// it is accepted.
-    std::optional<HttpReply> judgeUpgrade(const HttpRequest &request);
+    /// Refuses a WebSocket handshake that is not for the feed, or whose sender may not read that.
+    void judgeUpgrade(const HttpRequest &request, const UpgradeVerdict &verdict);
     /// Whether the caller of this request could change something; answers at once or later.
     void mayWrite(const ApiRequest &request, std::function<void(Result<bool>)> answer);
     const Router &router() const { return m_router; }
@@ -73,6 +72,7 @@ private:
     struct Asked; ///< a request whose operation and caller are known, kept while the right to write is looked up
     std::optional<HttpReply> refusal(const HttpRequest &request, const Operation &operation,
                                      const Caller &caller) const;
+    void route(const HttpRequest &request, Caller caller, const Responder &responder);
     void authorize(const Asked &asked, const Responder &responder);
     void serve(const Asked &asked, const Responder &responder) const;
 

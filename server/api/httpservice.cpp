@@ -30,7 +30,7 @@ struct HttpService::Parts {
         , edge(
               options.limits,
               [this](const HttpRequest &request, const Responder &responder) { handle(request, responder); },
-              [this](const HttpRequest &request) { return judgeUpgrade(request); },
+              [this](const HttpRequest &request, const UpgradeVerdict &verdict) { judgeUpgrade(request, verdict); },
               [this](std::unique_ptr<QWebSocket> socket) { welcome(std::move(socket)); })
     {
         bindAll({clusters, instances, analysing, discovering, recovering, changing, recoveries, ports.fleet, ports.node,
@@ -63,10 +63,11 @@ struct HttpService::Parts {
             return responder.answer(std::move(*stranger));
         api.handle(request, responder);
     }
-    std::optional<HttpReply> judgeUpgrade(const HttpRequest &request)
+    void judgeUpgrade(const HttpRequest &request, const UpgradeVerdict &verdict)
     {
-        auto stranger = certificates.refusal(request, false);
-        return stranger ? std::move(stranger) : api.judgeUpgrade(request);
+        if (auto stranger = certificates.refusal(request, false))
+            return verdict(std::move(stranger));
+        api.judgeUpgrade(request, verdict);
     }
 
     bool follow(const Event &event)

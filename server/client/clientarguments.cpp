@@ -87,6 +87,7 @@ ClientArguments fromEnvironment(const QProcessEnvironment &environment)
     arguments.authUser = environment.value(u"ORCHESTRATOR_AUTH_USER"_s);
     arguments.authPassword = environment.value(u"ORCHESTRATOR_AUTH_PASSWORD"_s);
     arguments.authHeader = environment.value(u"ORCHESTRATOR_AUTH_USER_HEADER"_s);
+    arguments.sudoUser = environment.value(u"SUDO_USER"_s);
     // The last one that is set wins. The first two are those that curl, and so upstream's script, looks at.
     for (const QString &variable : {u"SSL_CERT_FILE"_s, u"CURL_CA_BUNDLE"_s, u"ORCHESTRATOR_SSL_CA_FILE"_s}) {
         if (environment.contains(variable))

@@ -28,6 +28,7 @@ struct ClientArguments {
     QString query;
     QString authUser, authPassword;
     QString authHeader; ///< `Name:value`
+    QString sudoUser;   ///< $SUDO_USER
     QString binlog;
     QString seconds;
     QString tag;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/client/httpcaller.h"
 
+#include "model/api/sudouser.h"
+
 #include <QEventLoop>
 #include <QIODevice>
 #include <QNetworkReply>
@@ -48,6 +50,8 @@ HttpAnswer HttpCaller::ask(QUrl url, const QByteArray &verb, Duration timeout, R
     if (const qsizetype colon = m_identity.header.indexOf(u':'); colon > 0)
         request.setRawHeader(m_identity.header.left(colon).trimmed().toUtf8(),
                              m_identity.header.mid(colon + 1).trimmed().toUtf8());
+    if (!m_identity.sudoUser.isEmpty())
+        request.setRawHeader(kSudoUserField.toByteArray(), QUrl::toPercentEncoding(m_identity.sudoUser));
     request.setSslConfiguration(m_identity.tls);
     QStringList untrusted;
     SentOnce body;

@@ -26,6 +26,7 @@ struct HttpIdentity {
     QString user, password; ///< basic authentication unless both are empty
     QString header;         ///< `Name:value`
     QSslConfiguration tls;  ///< authorities to trust, and the certificate to show
+    QString sudoUser{};     ///< for the service's audit
 };
 
 /// Asks one URL and waits. Certificates are verified; redirects are followed unless they lead from https to http.

@@ -65,7 +65,7 @@ ServiceCaller::ServiceCaller(const ClientArguments &arguments, const QSslConfigu
     : m_endpoints(arguments.endpoints)
     , m_patience(std::move(patience))
     , m_warn(std::move(warn))
-    , m_http({arguments.authUser, arguments.authPassword, arguments.authHeader, tls})
+    , m_http({arguments.authUser, arguments.authPassword, arguments.authHeader, tls, arguments.sudoUser})
 {
 }
 

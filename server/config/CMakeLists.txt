@@ -16,6 +16,7 @@ baton_add_library(baton_config
     reading/jsonreader.cpp
     checks/listenercheck.cpp
     reading/literals.cpp
+    loginfile.cpp
     logrules.cpp
     proxysettings.cpp
     reading/readfile.cpp
@@ -35,6 +36,8 @@ baton_add_library(baton_config
     reading/variables.cpp
     webhooksettings.cpp
   LINK baton_model baton_core)
+pkg_check_modules(CRYPT REQUIRED IMPORTED_TARGET libxcrypt>=4.3)
+target_link_libraries(baton_config PRIVATE PkgConfig::CRYPT)
 foreach(feature RAFT ZOOKEEPER)
   if(NOT BATON_${feature})
     target_compile_definitions(baton_config PRIVATE BATON_NO_${feature})

@@ -137,6 +137,7 @@ struct Settings {
     QStringList oauthScopes;
     QString httpAuthUser;
     QString httpAuthPassword;
+    QString httpAuthFile; // Baton's own
     QString authUserHeader = QStringLiteral("X-Forwarded-User");
     QStringList powerAuthUsers = {QStringLiteral("*")};
     QStringList powerAuthGroups;

@@ -171,6 +171,7 @@ HttpOptions httpOptions(const Settings &settings)
     options.access.method = parseAccessMethod(settings.authenticationMethod).valueOr(AccessMethod::OAuth);
     options.access.user = settings.httpAuthUser;
     options.access.password = settings.httpAuthPassword;
+    options.access.loginFile = settings.httpAuthFile;
     options.access.userHeader = settings.authUserHeader;
     options.access.powerUsers = settings.powerAuthUsers;
     options.access.powerGroups = settings.powerAuthGroups;

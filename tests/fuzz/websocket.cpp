@@ -32,7 +32,7 @@ struct Entrance {
             [](const HttpRequest &request, const Responder &to) {
                 to.answer({200, "text/plain", request.body, {}});
             },
-            [](const HttpRequest &request) { return judge(request); },
+            [](const HttpRequest &request, const UpgradeVerdict &verdict) { verdict(judge(request)); },
             [this](std::unique_ptr<QWebSocket> socket) { hub.attach(std::move(socket)); })
     {
         file = QStringLiteral("/tmp/baton-fuzz-%1").arg(::getpid());

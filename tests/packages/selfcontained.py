@@ -86,7 +86,8 @@ class SelfContained(unittest.TestCase):
         listed = [line.split()[0] for line in (licences / "README").read_text(encoding="utf-8").splitlines() if "=" in line]
         listed += [] if "libstdc++6" in listed else ["libstdc++"]  # Debian's C++ library, or else the compiler's
         self.assertEqual(sorted(listed), sorted(path.stem for path in licences.glob("*.copyright")))
-        self.assertLessEqual({"libc6", "libmariadb3", "libqt6core6", "libraft-dev", "libssl3"}, {one.removesuffix("t64") for one in listed})
+        self.assertLessEqual({"libc6", "libcrypt1", "libmariadb3", "libqt6core6", "libraft-dev", "libssl3"},
+                             {one.removesuffix("t64") for one in listed})
         self.assertIn("LGPL-3", os.listdir(licences / "common-licenses"))
 
     def test_the_rpm_requires_no_library_and_has_the_version_of_the_other_packages(self):

@@ -18,7 +18,7 @@ LICENCES = {
     "GPL-3.0-only": "qt6-httpserver",
     "GPL-3.0-or-later WITH GCC-exception-3.1": "gcc-12",
     "LGPL-2.0-or-later": "keyutils",
-    "LGPL-2.1-or-later": "glib2.0 glibc libproxy mariadb",
+    "LGPL-2.1-or-later": "glib2.0 glibc libproxy libxcrypt mariadb",
     "LGPL-3.0-only": "qt6-base qt6-websockets",
     "LGPL-3.0-only WITH LGPL-3.0-linking-exception": "raft",
     "Apache-2.0": "openssl zookeeper",

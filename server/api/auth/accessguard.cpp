@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/api/auth/accessguard.h"
 
+#include "model/api/sudouser.h"
 #include "server/api/reply.h"
 
 #include <QCryptographicHash>
+#include <QRegularExpression>
 #include <algorithm>
 #include <utility>
 
@@ -14,7 +16,7 @@ namespace {
 
 constexpr qsizetype kShownName = 64;
 constexpr Duration kGroupsKept = std::chrono::seconds(30);
-constexpr QStringView kReader = u"readonly"; // multi's second user: any password, reads only
+constexpr QStringView kReader = u"readonly"; // reads only; with multi, it has any password
 
 /// Takes the same time whatever the texts are: only digests of one length are compared, whole.
 bool sameSecret(const QString &a, const QString &b)
@@ -68,13 +70,30 @@ bool isAllowed(const QHostAddress &peer, const QStringList &networks)
            });
 }
 
+/// A caller without a login of their own. The name that the client adds is only for the audit, and grants nothing.
+Caller sharedCaller(const QString &user, const RequestHead &head)
+{
+    static const QRegularExpression name(QStringLiteral(R"(\A[\p{L}\p{N}_.@$\\-]{1,64}\z)"));
+    const QString told = QString::fromUtf8(QByteArray::fromPercentEncoding(head.field(kSudoUserField)));
+    return {user, false, name.match(told).hasMatch() ? told : QString()};
+}
+
 } // namespace
+
+QString Caller::author() const
+{
+    if (sudoUser.isEmpty())
+        return user;
+    return user.isEmpty() ? QStringLiteral("%1 via sudo").arg(sudoUser)
+                          : QStringLiteral("%1 via sudo as %2").arg(sudoUser, user);
+}
 
 AccessGuard::AccessGuard(AccessOptions options, const Clock &clock)
     : m_options(std::move(options))
     , m_clock(clock)
     , m_failures(clock)
     , m_log(clock)
+    , m_logins(m_options.loginFile.isEmpty() ? nullptr : std::make_unique<PersonalLogins>(m_options.loginFile))
 {
 }
 
@@ -94,75 +113,100 @@ StoreWork &AccessGuard::work()
     return *m_work;
 }
 
-std::variant<Caller, HttpReply> AccessGuard::identify(const HttpRequest &request)
+void AccessGuard::identify(const HttpRequest &request, const Identified &answer)
 {
     if (const QHostAddress peer = unmapped(request.peer); !isAllowed(peer, m_options.allowedAddresses)) {
         const QString why =
             QStringLiteral("Requests from %1 are refused: it is not in HTTPAllowedAddresses.").arg(peer.toString());
         m_log.tell(why);
-        return errorReply(why, 403);
+        return answer(errorReply(why, 403));
     }
     switch (m_options.method) {
     case AccessMethod::Basic:
-    case AccessMethod::Multi: return identifyByPassword(request);
+    case AccessMethod::Multi: return identifyByPassword(request, answer);
     case AccessMethod::Proxy: {
         const QByteArray name = m_options.userHeader.toLower().toLatin1();
         const auto named = std::count_if(request.head.fields.begin(), request.head.fields.end(),
                                          [&name](const RequestHead::Field &field) { return field.name == name; });
         // Two headers of that name mean that the proxy added its own to the client's instead of replacing it: neither can be
         // trusted.
-        return Caller{named == 1 ? QString::fromUtf8(request.head.field(name)) : QString()};
+        if (named == 1)
+            return answer(Caller{QString::fromUtf8(request.head.field(name)), true});
+        break;
     }
     case AccessMethod::Open:
     case AccessMethod::Token:
     case AccessMethod::OAuth: break;
     }
-    return Caller{};
+    answer(sharedCaller({}, request.head));
 }
 
-std::variant<Caller, HttpReply> AccessGuard::identifyByPassword(const HttpRequest &request)
+void AccessGuard::identifyByPassword(const HttpRequest &request, const Identified &answer)
 {
     const QByteArray sent = request.head.field("authorization");
     if (sent.isEmpty())
-        return stranger();
+        return answer(stranger());
     const bool basic = sent.size() > 6 && sent.first(6).compare("basic ", Qt::CaseInsensitive) == 0;
-    const auto decoded = QByteArray::fromBase64Encoding(basic ? sent.sliced(6).trimmed() : QByteArray());
-    const qsizetype colon = decoded.decoded.indexOf(':');
-    const QString user = QString::fromUtf8(decoded.decoded.first(std::max<qsizetype>(0, colon)));
-    const QString password = QString::fromUtf8(decoded.decoded.sliced(colon + 1));
+    const QByteArray pair = QByteArray::fromBase64Encoding(basic ? sent.sliced(6).trimmed() : QByteArray()).decoded;
+    const qsizetype colon = pair.indexOf(':');
+    const QString user = QString::fromUtf8(pair.first(std::max<qsizetype>(0, colon)));
+    const QByteArray password = pair.sliced(colon + 1);
     if (!m_failures.allows(request.peer, user))
-        return tooOften();
+        return answer(tooOften());
+    if (user.isEmpty()) // as HTTPAuthUser may be, beside HTTPAuthFile
+        return answer(refuseLogin(request.peer, user, pair));
     // Both are always compared, so that the time does not tell which one is wrong.
     const bool sameUser = sameSecret(user, m_options.user);
-    const bool samePassword = sameSecret(password, m_options.password);
-    const bool known = colon >= 0 && sameUser && samePassword;
-    const bool reader = m_options.method == AccessMethod::Multi && colon >= 0 && user == kReader;
-    if (known || reader)
-        return Caller{user};
-    m_failures.failed(request.peer, user, decoded.decoded);
-    m_log.tell(QStringLiteral("%1 asked as \"%2\" with a wrong name or password")
-                   .arg(request.peer.toString(), user.left(kShownName)));
+    const bool samePassword = sameSecret(QString::fromUtf8(password), m_options.password);
+    if ((sameUser && samePassword) || (m_options.method == AccessMethod::Multi && user == kReader))
+        return answer(sharedCaller(user, request.head));
+    if (!m_logins)
+        return answer(refuseLogin(request.peer, user, pair));
+    m_logins->check(user, password, [this, peer = request.peer, user, pair, answer](const Result<bool> &isRight) {
+        if (!isRight)
+            answer(textReply(503, "Too many logins are being checked; try again later.\n"));
+        else if (!m_failures.allows(peer, user)) // attempts that were sent together count as if one followed the other
+            answer(tooOften());
+        else if (*isRight)
+            answer(Caller{user, true});
+        else
+            answer(refuseLogin(peer, user, pair));
+    });
+}
+
+HttpReply AccessGuard::refuseLogin(const QHostAddress &peer, const QString &user, const QByteArray &attempt)
+{
+    m_failures.failed(peer, user, attempt);
+    m_log.tell(
+        QStringLiteral("%1 asked as \"%2\" with a wrong name or password").arg(peer.toString(), user.left(kShownName)));
     return stranger();
 }
 
 void AccessGuard::mayWrite(const HttpRequest &request, const Caller &caller, std::function<void(Result<bool>)> answer)
 {
     switch (m_options.method) {
-    case AccessMethod::Open:
-    case AccessMethod::Basic: return answer(true);
+    case AccessMethod::Open: return answer(true);
+    case AccessMethod::Basic:
+        if (!caller.isPersonal || caller.user == kReader)
+            return answer(!caller.isPersonal);
+        return askPowerUsers(caller.user, std::move(answer));
     case AccessMethod::Multi: return answer(sameSecret(caller.user, m_options.user));
-    case AccessMethod::Proxy:
-        if (m_options.powerUsers.contains(QStringLiteral("*")))
-            return answer(true);
-        if (caller.user.isEmpty())
-            return answer(false);
-        if (m_options.powerUsers.contains(caller.user))
-            return answer(true);
-        return askGroups(caller.user, std::move(answer));
+    case AccessMethod::Proxy: return askPowerUsers(caller.user, std::move(answer));
     case AccessMethod::Token: return askToken(request, std::move(answer));
     case AccessMethod::OAuth: break;
     }
     answer(false);
+}
+
+void AccessGuard::askPowerUsers(const QString &user, std::function<void(Result<bool>)> answer)
+{
+    if (m_options.powerUsers.contains(QStringLiteral("*")))
+        return answer(true);
+    if (user.isEmpty())
+        return answer(false);
+    if (m_options.powerUsers.contains(user))
+        return answer(true);
+    askGroups(user, std::move(answer));
 }
 
 void AccessGuard::askGroups(const QString &user, std::function<void(Result<bool>)> answer)

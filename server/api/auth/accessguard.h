@@ -5,6 +5,7 @@
 #include "model/api/operation.h"
 #include "model/base/result.h"
 #include "server/api/auth/failurelimit.h"
+#include "server/api/auth/personallogins.h"
 #include "server/api/edge/http.h"
 #include "server/api/limitedlog.h"
 #include "server/usecases/storework.h"
@@ -26,6 +27,7 @@ struct AccessOptions {
     AccessMethod method = AccessMethod::Open;
     QString user;                                            ///< HTTPAuthUser
     QString password;                                        ///< HTTPAuthPassword
+    QString loginFile;                                       ///< HTTPAuthFile
     QString userHeader = QStringLiteral("X-Forwarded-User"); ///< AuthUserHeader
     QStringList powerUsers = {QStringLiteral("*")};          ///< PowerAuthUsers
     QStringList powerGroups;                                 ///< PowerAuthGroups
@@ -50,7 +52,12 @@ bool isInSystemGroups(const QString &user, const QStringList &groups);
 
 /// The sender of a request.
 struct Caller {
-    QString user; ///< empty: the request gives no user
+    QString user;            ///< empty: the request gives no user
+    bool isPersonal = false; ///< a login of HTTPAuthFile, or the user that a proxy has named
+    QString sudoUser{};      ///< who has called the client with sudo, as the client says; never beside a personal login
+
+    /// For the audit: the user, `anna via sudo`, or with a shared login `anna via sudo as dba`.
+    QString author() const;
 };
 
 /// Decides whether a caller may read and write. Lives in the main thread and never blocks it.
@@ -61,7 +68,9 @@ public:
 
     /// The caller, or the answer to send instead: 401 for a wrong name or password, 429 after too many of them,
     /// 403 for an address that is not allowed.
-    std::variant<Caller, HttpReply> identify(const HttpRequest &request);
+    using Identified = std::function<void(std::variant<Caller, HttpReply>)>;
+    /// Answers at once or later in this thread.
+    void identify(const HttpRequest &request, const Identified &answer);
     /// Whether the caller may write: answers at once or later in this thread. An error when that could not be found out.
     void mayWrite(const HttpRequest &request, const Caller &caller, std::function<void(Result<bool>)> answer);
     /// Takes over AuthUserHeader, PowerAuthUsers, PowerAuthGroups and HTTPAllowedAddresses; the rest holds until a restart.
@@ -69,7 +78,9 @@ public:
     bool authenticates() const { return m_options.method != AccessMethod::Open; }
 
 private:
-    std::variant<Caller, HttpReply> identifyByPassword(const HttpRequest &request);
+    void identifyByPassword(const HttpRequest &request, const Identified &answer);
+    HttpReply refuseLogin(const QHostAddress &peer, const QString &user, const QByteArray &attempt);
+    void askPowerUsers(const QString &user, std::function<void(Result<bool>)> answer);
     void askGroups(const QString &user, std::function<void(Result<bool>)> answer);
     void askToken(const HttpRequest &request, std::function<void(Result<bool>)> answer);
     StoreWork &work();
@@ -84,6 +95,7 @@ private:
     LimitedLog m_log;
     QCache<QString, Membership> m_members{1000}; ///< what the system said of a user's groups, for a short while
     std::unique_ptr<StoreWork> m_work;           ///< made when first needed
+    std::unique_ptr<PersonalLogins> m_logins;    ///< null without HTTPAuthFile
 };
 
 } // namespace baton

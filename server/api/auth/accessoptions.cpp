@@ -36,7 +36,7 @@ Status checkAccess(const AccessOptions &options)
             QStringLiteral("AuthenticationMethod is oauth, which lets nobody write and everybody read. Set it to "
                            "basic, multi, proxy or token, or to \"\" together with ReadOnly for the same.")};
     }
-    if (byPassword && options.user.isEmpty()) {
+    if (byPassword && options.user.isEmpty() && options.loginFile.isEmpty()) {
         return Error{ErrorCode::InvalidArgument,
                      QStringLiteral("AuthenticationMethod needs a user: set HTTPAuthUser and HTTPAuthPassword.")};
     }

@@ -8,7 +8,9 @@
 #include <QHostAddress>
 #include <QList>
 #include <QStringList>
+#include <functional>
 #include <memory>
+#include <optional>
 #include <utility>
 
 namespace baton {
@@ -35,6 +37,9 @@ struct HttpReply {
     QByteArray body;
     QList<std::pair<QByteArray, QByteArray>> fields;
 };
+
+/// Takes the answer that refuses a WebSocket handshake, or nothing to accept it. Called once, in the main thread.
+using UpgradeVerdict = std::function<void(std::optional<HttpReply>)>;
 
 class HttpConnection;
 

@@ -200,11 +200,25 @@ void HttpConnection::upgrade()
     const Refusal bad = checkWebSocketHandshake(*m_head);
     if (bad.status != 0)
         return refuse(bad);
-    const HttpRequest request{*m_head, {}, m_socket->peerAddress(), m_certificate};
-    if (auto reply = m_edge.judgeUpgrade(request)) {
+    enter(Phase::Answering);
+    m_ticket = std::make_shared<Responder::Ticket>();
+    m_ticket->connection = this;
+    m_edge.judgeUpgrade({*m_head, {}, m_socket->peerAddress(), m_certificate},
+                        [ticket = m_ticket](std::optional<HttpReply> refusal) {
+                            if (HttpConnection *connection = std::exchange(ticket->connection, nullptr))
+                                connection->concludeUpgrade(std::move(refusal));
+                        });
+}
+
+void HttpConnection::concludeUpgrade(std::optional<HttpReply> refusal)
+{
+    m_ticket.reset();
+    if (m_phase != Phase::Answering) // the client is gone
+        return;
+    if (refusal) {
         m_socket->skip(m_head->size);
         m_head->keepAlive = false;
-        return dispatch(std::move(reply));
+        return dispatch(std::move(refusal));
     }
     // From here on Qt HTTP Server has the client's own socket, and reads the handshake from it.
     QTcpSocket *socket = std::exchange(m_socket, nullptr);

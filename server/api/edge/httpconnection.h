@@ -51,6 +51,7 @@ private:
     bool readHead();
     bool readBody();
     void upgrade();
+    void concludeUpgrade(std::optional<HttpReply> refusal);
     void dispatch(std::optional<HttpReply> known = {});
     void pack(HttpReply reply);
     void deliver(const HttpReply &reply);

@@ -37,8 +37,8 @@ class HttpEdge final : public QObject
 public:
     /// Called once per request; answer now or later.
     using Handler = std::function<void(const HttpRequest &, const Responder &)>;
-    /// The answer that refuses a WebSocket handshake; nullopt accepts it.
-    using UpgradeJudge = std::function<std::optional<HttpReply>(const HttpRequest &)>;
+    /// Called once per WebSocket handshake; decide now or later.
+    using UpgradeJudge = std::function<void(const HttpRequest &, const UpgradeVerdict &)>;
     using Upgraded = std::function<void(std::unique_ptr<QWebSocket>)>;
     /// Called for each client whose TLS handshake failed, with the reason.
     using TurnedBack = std::function<void(const QHostAddress &, const QString &)>;
@@ -72,7 +72,7 @@ public:
     /// Passes a request to Qt HTTP Server, which then calls the connection's handle(), unless it cannot read the request.
     void show(HttpConnection &connection, CheckedSocket &checked, QByteArray request);
     void handle(const HttpRequest &request, const Responder &responder) { m_handler(request, responder); }
-    std::optional<HttpReply> judgeUpgrade(const HttpRequest &request) { return m_judge(request); }
+    void judgeUpgrade(const HttpRequest &request, const UpgradeVerdict &verdict) { m_judge(request, verdict); }
     void handOver(HttpConnection *connection, QTcpSocket *socket);
     void forget(HttpConnection *connection);
 

@@ -29,7 +29,7 @@ Result<DrainSelection> drainSelectionOf(const ApiRequest &request)
 QString drainOwnerOf(const ApiRequest &request)
 {
     const QString named = request.query(u"owner"_s);
-    return named.isEmpty() ? decider(request) : named;
+    return named.isEmpty() || request.caller.isPersonal ? decider(request) : named;
 }
 
 Result<Drain> drainOrderOf(const ApiRequest &request)

@@ -46,7 +46,7 @@ struct CommandContext {
     const Clock &clock;
     QTextStream &out;
     QString command;    ///< by its main name
-    QString originator; ///< the author of a decision: -owner, else the system's user
+    QString originator; ///< the author of a decision: -owner, else who has called sudo, else the system's user
     /// The instance this run is for; nothing when `-i` was not given (then the local host counts, see instanceKey()).
     std::optional<QString> instance;
     /// With `-output json`, where the command puts its result; what it writes to `out` is then discarded. Null for text.

@@ -89,7 +89,7 @@ static Status runOnStore(const CommandSpec &spec, CommandFunction::OnBackend run
     std::optional<RunRegistration> registration;
     if (!arguments.skipContinuousRegistration)
         registration.emplace(*database, clock, QString::fromLatin1(spec.name));
-    const QString user = arguments.owner.isEmpty() ? systemUser() : arguments.owner;
+    const QString user = arguments.owner.isEmpty() ? qEnvironmentVariable("SUDO_USER", systemUser()) : arguments.owner;
     QString discarded;
     QTextStream discarding(&discarded);
     const CommandContext context{arguments,

@@ -54,6 +54,25 @@ void checkFile(Draft &draft, const NeededFile &needed)
         draft.problem(key, QStringLiteral("\"%1\" cannot be read by this user; %2 needs it").arg(needed.file, reason));
 }
 
+void checkAuthentication(Draft &draft)
+{
+    const Settings &s = draft.settings;
+    const QString method = s.authenticationMethod.trimmed().toLower();
+    const bool byPassword = method == u"basic" || method == u"multi";
+    // Other methods let somebody in without a password, which whoever names this file does not expect.
+    if (!s.httpAuthFile.isEmpty() && method != u"basic")
+        draft.problem(QStringLiteral("HTTPAuthFile"), QStringLiteral("needs \"AuthenticationMethod\": \"basic\""));
+    if (byPassword && s.httpAuthUser.isEmpty() && s.httpAuthFile.isEmpty())
+        draft.problem(QStringLiteral("HTTPAuthUser"),
+                      QStringLiteral("must be set when AuthenticationMethod is %1").arg(method));
+    if (byPassword && s.httpAuthPassword.isEmpty() && !s.httpAuthUser.isEmpty())
+        draft.warn(QStringLiteral("HTTPAuthPassword"),
+                   QStringLiteral("is empty: whoever knows the name %1 may change everything").arg(s.httpAuthUser));
+    if (method == u"proxy" && s.authUserHeader.isEmpty())
+        draft.problem(QStringLiteral("AuthUserHeader"),
+                      QStringLiteral("must name a header when AuthenticationMethod is proxy"));
+}
+
 void checkAllowedAddresses(Draft &draft)
 {
     for (const QString &text : std::as_const(draft.settings.httpAllowedAddresses)) {
@@ -91,16 +110,7 @@ void checkCompany(Draft &draft)
         if (needed.used)
             checkFile(draft, needed);
     }
-    const QString method = s.authenticationMethod.toLower();
-    if ((method == u"basic" || method == u"multi") && s.httpAuthUser.isEmpty())
-        draft.problem(QStringLiteral("HTTPAuthUser"),
-                      QStringLiteral("must be set when AuthenticationMethod is %1").arg(method));
-    if ((method == u"basic" || method == u"multi") && s.httpAuthPassword.isEmpty())
-        draft.warn(QStringLiteral("HTTPAuthPassword"),
-                   QStringLiteral("is empty: whoever knows the name %1 may change everything").arg(s.httpAuthUser));
-    if (method == u"proxy" && s.authUserHeader.isEmpty())
-        draft.problem(QStringLiteral("AuthUserHeader"),
-                      QStringLiteral("must name a header when AuthenticationMethod is proxy"));
+    checkAuthentication(draft);
     checkAllowedAddresses(draft);
     checkBuildOptions(draft);
     warnOfLiterals(draft);

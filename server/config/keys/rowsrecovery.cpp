@@ -163,6 +163,8 @@ const QList<SettingRow> &recoverySettingRows()
         {u"RequirePostForWrites", &Settings::requirePostForWrites, u"Write endpoints accept only POST"},
         {u"HTTPAllowedAddresses", &Settings::httpAllowedAddresses,
          u"IP addresses and networks allowed to connect; empty: all"},
+        {u"HTTPAuthFile", &Settings::httpAuthFile,
+         u"htpasswd file with further logins for the authentication method basic", SettingUse::AtStart},
         {u"SnapshotTopologiesPurgeDays", &Settings::snapshotTopologiesPurgeDays,
          u"Retention of topology snapshots; 0 keeps them for ever", SettingUse::Live, 0},
         {u"HookHiddenVariables", &Settings::hookHiddenVariables,

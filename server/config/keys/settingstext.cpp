@@ -8,6 +8,7 @@
 #include "server/config/checks/valuerules.h"
 #include "server/config/keys/effects.h"
 #include "server/config/keys/settingsrows.h"
+#include "server/config/loginfile.h"
 #include "server/config/reading/draft.h"
 #include "server/config/settings.h"
 
@@ -243,6 +244,16 @@ static QStringList furtherProblems(const Draft &draft, const SupportCheck &suppo
     return problems;
 }
 
+/// The service starts with these, because a wrong login must not keep it from replacing a master.
+static QStringList loginProblems(const Settings &settings)
+{
+    QStringList problems =
+        settings.httpAuthFile.isEmpty() ? QStringList() : LoginFile::read(settings.httpAuthFile).problems;
+    for (QString &problem : problems)
+        problem = settings.sentence(QStringLiteral("HTTPAuthFile"), problem);
+    return problems;
+}
+
 /// A line for each key that is set, but does less than it says.
 static QString notesOnKeys(const Settings &settings, const QProcessEnvironment &environment)
 {
@@ -272,7 +283,7 @@ FileCheck checkFiles(const QStringList &files, const QProcessEnvironment &enviro
     const Settings *const settings = &draft.settings;
     const ListenerCheck certificates =
         draft.isIncomplete ? ListenerCheck() : checkCertificates(*settings, true, QDateTime::currentDateTimeUtc());
-    const QStringList problems = draft.problems + draft.mistakes
+    const QStringList problems = draft.problems + draft.mistakes + loginProblems(*settings)
         + (draft.isIncomplete ? QStringList() : furtherProblems(draft, supports, certificates));
     for (const QString &problem : problems)
         check.text += QStringLiteral("error: %1\n").arg(problem);

@@ -12,16 +12,18 @@ from harness import Baton, RaftGroup
 from harness.raftgroup import name_of
 from harness.receiver import Receiver
 from sandbox import process
+from support import certificates, logins
 from system.backend.keeping import Kept
+from system.raft.regrouping import TlsBaton
 
 from .. import examples
 from ..page import Page
 
 
 class ServicePage(Page):
-    def settings_in_page(self) -> dict:
+    def settings_in_page(self, page: str = "") -> dict:
         """The page's first JSON block, with the aliases replaced."""
-        block = re.search(r"```json\n(.*?)```", (examples.DOCS / self.page).read_text(encoding="utf-8"), re.DOTALL)[1]
+        block = re.search(r"```json\n(.*?)```", (examples.DOCS / (page or self.page)).read_text(encoding="utf-8"), re.DOTALL)[1]
         for shown, real in self._names().items():
             block = block.replace(shown, real)
         return json.loads(block if block.startswith("{") else f"{{{block}}}")
@@ -33,11 +35,24 @@ class ServicePage(Page):
         self.addCleanup(second.stop_surely)
         return second
 
+    def start_secured(self) -> Baton:
+        """A second Baton as baton1.example, with the HTTPS and the logins of the complete example in security.md."""
+        folder = pathlib.Path(self.sb.folder) / "certificates"
+        folder.mkdir()
+        certificates.make(folder)
+        logins.write(folder / "logins", {"anna": "her-password", "readonly": "its-password"})
+        self.aliases["/etc/baton/"] = f"{folder}/"
+        own = {"ListenAddress": "127.0.0.1:0", "DiscoverySeeds": [self.sb.master.address]}
+        secured = self.second_baton(self.settings_in_page("security.md") | own, TlsBaton).start()
+        self.aliases["baton1.example:3000"] = secured.settings["ListenAddress"]
+        return secured
+
 
 class MonitoringPage(ServicePage):
     page = "monitoring.md"
 
     def test_metrics(self):
+        self.start_secured()
         self.show("/metrics", until='baton_cluster_ready{cluster="shop",server="db1:3306"} 1')
 
 

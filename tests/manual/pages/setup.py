@@ -3,14 +3,11 @@
 """Readers, accounts and security."""
 
 import json
-import pathlib
 import re
 
 from harness.proxies import HaProxyOfManual, HaProxyReading
 from sandbox import grants, process
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
-from support import certificates
-from system.raft.regrouping import TlsBaton
 
 from .changes import BehindHaProxy
 from .failover import Shop
@@ -57,12 +54,7 @@ class SecurityPage(ServicePage):
     page = "security.md"
 
     def test_the_complete_example(self):
-        folder = pathlib.Path(self.sb.folder) / "certificates"
-        folder.mkdir()
-        certificates.make(folder)
-        self.aliases["/etc/baton/"] = f"{folder}/"
-        secured = self.second_baton(self.settings_in_page() | {"ListenAddress": "127.0.0.1:0"}, TlsBaton).start()
-        self.aliases["baton1.example:3000"] = secured.settings["ListenAddress"]
+        self.start_secured()
         self.show("http_code", until="401")
-        self.assertIn("Unauthorized", self._run(self.examples[1].command.replace("dba:change-me", "readonly:any"))[1])
-        self.show("dba:change-me", until="db1:3306")
+        self.assertIn("Unauthorized", self._run(self.examples[1].command.replace("anna:her-password", "readonly:its-password"))[1])
+        self.show("anna:her-password", until="db1:3306")

@@ -8,6 +8,7 @@ import itertools
 import json
 import os
 import pathlib
+import re
 import signal
 import sqlite3
 import ssl
@@ -20,6 +21,7 @@ import unittest
 from harness import ApiError, Baton, BatonError, RaftGroup
 from harness.raftgroup import name_of, stored, wipe
 from sandbox import TooLate
+from support import logins
 
 from ..stage import OPTIONS
 

@@ -17,6 +17,7 @@ baton_add_test(unit/api
     tst_insight.cpp
     tst_jobroutes.cpp
     tst_recovering.cpp
+    tst_personallogins.cpp
     tst_requesthead.cpp
     tst_router.cpp
     tst_routes.cpp

@@ -13,10 +13,10 @@ struct EchoEdge {
     explicit EchoEdge(EdgeLimits limits = {})
         : edge(
             limits, [this](const HttpRequest &r, const Responder &responder) { handle(r, responder); },
-            [](const HttpRequest &r) -> std::optional<HttpReply> {
+            [](const HttpRequest &r, const UpgradeVerdict &verdict) {
                 if (r.head.path == "/feed")
-                    return std::nullopt;
-                return HttpReply{403, "text/plain", "no", {}};
+                    return verdict(std::nullopt);
+                verdict(HttpReply{403, "text/plain", "no", {}});
             },
             [this](std::unique_ptr<QWebSocket> socket) { sockets.push_back(std::move(socket)); })
     {

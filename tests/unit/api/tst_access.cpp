@@ -119,7 +119,9 @@ private Q_SLOTS:
         const auto accepts = [&guard](const QString &address) {
             HttpRequest request;
             request.peer = QHostAddress(address);
-            return std::holds_alternative<Caller>(guard.identify(request));
+            bool isCaller = false;
+            guard.identify(request, [&isCaller](const auto &who) { isCaller = std::holds_alternative<Caller>(who); });
+            return isCaller;
         };
         QVERIFY(accepts(u"10.0.0.7"_s) && accepts(u"::ffff:10.0.0.7"_s) && accepts(u"::1"_s));
         QVERIFY(!accepts(u"10.0.1.7"_s) && !accepts(u"::2"_s) && !accepts({}));

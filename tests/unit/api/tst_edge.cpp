@@ -195,7 +195,8 @@ private Q_SLOTS:
     {
         EchoEdge first;
         HttpEdge second(
-            {}, [](const HttpRequest &, const Responder &) {}, [](const HttpRequest &) { return std::nullopt; },
+            {}, [](const HttpRequest &, const Responder &) {},
+            [](const HttpRequest &, const UpgradeVerdict &verdict) { verdict(std::nullopt); },
             [](std::unique_ptr<QWebSocket>) {});
         const Status status = second.listen(QHostAddress(QHostAddress::LocalHost), first.edge.port());
         QVERIFY(!status.ok());
@@ -210,7 +211,8 @@ private Q_SLOTS:
         const QString path = folder.filePath(QStringLiteral("baton.sock"));
         std::vector<std::unique_ptr<QWebSocket>> sockets;
         HttpEdge edge(
-            {}, [](const HttpRequest &, const Responder &) {}, [](const HttpRequest &) { return std::nullopt; },
+            {}, [](const HttpRequest &, const Responder &) {},
+            [](const HttpRequest &, const UpgradeVerdict &verdict) { verdict(std::nullopt); },
             [&sockets](std::unique_ptr<QWebSocket> socket) { sockets.push_back(std::move(socket)); });
         QVERIFY(edge.listenOnFile(path).ok());
         QLocalSocket first, second;

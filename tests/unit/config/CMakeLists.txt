@@ -9,6 +9,7 @@ baton_add_test(unit/config
     tst_jsonreader.cpp
     tst_listenercheck.cpp
     tst_literals.cpp
+    tst_loginfile.cpp
     tst_oddfiles.cpp
     tst_policysettings.cpp
     tst_reload.cpp

@@ -41,7 +41,7 @@ void TstSettings::everyUpstreamKeyHasARow()
         ++keys;
     }
     QCOMPARE(keys, 190);
-    QCOMPARE(settingRows().size(), 270); // with those of our own
+    QCOMPARE(settingRows().size(), 271); // with those of our own
 }
 
 void TstSettings::theDefaultsAreUpstreams()
