@@ -96,7 +96,8 @@ std::vector<CommandSpec> wordRows() // NOLINT(readability-function-size): one ta
          "  --print-sample: every key at its default; --explain [KEY]; --check [FILE...]: reads them as the service would.\n"),
         word("hooks", Acts, {ReadsRest, "[--try LIST]"}, "list or try the hooks",
          "  Lists the configured hooks. With --try LIST it really runs the commands of that list, with sample values\n"
-         "  and BATON_TRIAL=1; root runs them as the user baton. Exit code 1 when one fails.\n"),
+         "  and BATON_TRIAL=1; root runs them as the user baton. Exit code 1 when one fails.\n"
+         "  A rebuild hook that offers a trial checks the real servers.\n"),
         word("version", Reads, {ReadsRest, ""}, "print the version",
          "  Prints the version and the commit.\n"),
     };

@@ -95,6 +95,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"flush-log", To::Writers, Part::Variables, flushLog, u"innodb_flush_log_at_trx_commit is 0 or 2"},
     {u"binlog-program", To::AsyncWriters, Part::Variables, binlogProgram, u"a rebuild cannot save the transactions that it deletes"},
     {u"unsaved-rebuild", To::AsyncWriters, Part::Variables, unsavedRebuild, u"an automatic rebuild goes on if saving fails"},
+    {kRebuildHookRule, To::All, Part::Variables, rebuildHook, u"the trial of the rebuild hook fails on this node, or the hook has none"},
     {u"gtid", To::Replicas, Part::Variables, gtid, u"a replica does not use GTID", gtidMode},
     {u"binlog", To::AsyncWriters, Part::Variables, binlog, u"a candidate lacks log_bin or log_slave_updates"},
     {u"binlog-retention", To::All, Part::Variables, binlogRetention, u"binlogs expire within an hour, or within twice a replica's lag or delay"},

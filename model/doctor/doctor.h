@@ -20,6 +20,9 @@ using ServerConfigs = QHash<InstanceKey, ServerConfig>;
 /// The rule that names the proxies and stores which may not lead to the master.
 inline constexpr QStringView kRouteRule = u"route";
 
+/// The rule that reports the trial of RebuildOldMasterProcesses.
+inline constexpr QStringView kRebuildHookRule = u"rebuild-hook";
+
 /// For advice about the whole fleet, which is given once.
 struct FleetSize {
     qsizetype clusters = 0; ///< those with replicas

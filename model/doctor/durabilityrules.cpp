@@ -120,4 +120,20 @@ Verdict unsavedRebuild(const Subject &s)
         remedy};
 }
 
+Verdict rebuildHook(const Subject &s)
+{
+    if (!s.config.failedRebuildTrial.isEmpty())
+        return Advice{
+            QStringLiteral("This node cannot rebuild it or copy from it. The trial of the rebuild hook has failed %1")
+                .arg(s.config.failedRebuildTrial),
+            QStringLiteral(
+                "Fix that on every Baton node. To repeat the trial: sudo baton hooks --try RebuildOldMasterProcesses")};
+    if (!s.isMaster || !s.config.lacksRebuildTrial)
+        return {};
+    return Advice{
+        QStringLiteral("The rebuild hook offers no trial, so only a rebuild shows whether it works on this node."),
+        QStringLiteral("Let its script check the servers in BATON_TRIAL_SERVERS, as the sample mariadb-rebuild does."),
+        CheckSeverity::Info};
+}
+
 } // namespace baton::doctor

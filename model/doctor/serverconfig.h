@@ -48,6 +48,9 @@ struct ServerConfig {
     // Only the command tries these logins.
     bool getsClearTextPassword = false; ///< Baton's login sends its password in clear text, without verified TLS
     QString deniedReplicationUser;      ///< of the configured replication account, if this server denies its password
+    // Only the command tries the hooks that would rebuild this server.
+    bool lacksRebuildTrial = false;
+    QString failedRebuildTrial; ///< as whom, where and why it has failed
     Statements statements;
     QMap<ConfigPart, Failure> failures;
 

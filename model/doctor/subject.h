@@ -110,6 +110,7 @@ Verdict unfinishedRebuild(const Subject &s);
 Verdict skipReplicaStart(const Subject &s);
 Verdict binlogProgram(const Subject &s);
 Verdict unsavedRebuild(const Subject &s);
+Verdict rebuildHook(const Subject &s);
 
 // policyrules.cpp
 Verdict durability(const Subject &s);

@@ -43,6 +43,7 @@ baton_add_library(baton_cli
     commands/selection.cpp
     commands/storedfleet.cpp
     tools/doctorrecords.cpp
+    tools/rebuildtrials.cpp
     tools/haproxykeys.cpp
     tools/haproxyretries.cpp
     tools/proxycommand.cpp

@@ -8,6 +8,7 @@
 #include "model/planning/switchover/hooksnotundone.h"
 #include "server/config/settings.h"
 #include "server/core/childprocess.h"
+#include "server/recovery/hooktrial.h"
 
 #include <QElapsedTimer>
 #include <QTemporaryFile>
@@ -285,19 +286,48 @@ HookRunner::Call HookRunner::callAfterTakeMaster(const QString &hook, const Inst
             servers};
 }
 
-int HookRunner::tryOut(const QString &list, const Note &note) const
+HookRunner::Call HookRunner::trialCall(const QString &list, const QString &hook, const QList<InstanceKey> &servers)
+{
+    const HookFacts facts = trialFacts(list);
+    Call call = list == u"PostTakeMasterProcesses"
+        ? callAfterTakeMaster(hook, facts.recovery.successor, facts.finding.key())
+        : Call{substitutePlaceholders(hook, facts), hookEnvironment(facts)};
+    call.environment.insert(QStringLiteral("BATON_TRIAL"), QStringLiteral("1"));
+    if (!servers.isEmpty())
+        call.environment.insert(kTrialServers.toString(), keysText(servers).replace(u',', u' '));
+    return call;
+}
+
+int HookRunner::tryOut(const QString &list, const Note &note, const QList<InstanceKey> &servers) const
 {
     const auto settings = m_settings.get();
-    const HookFacts facts = trialFacts(list);
     int failed = 0;
     for (const QString &hook : settings->lists.value(list)) {
-        Call call = list == u"PostTakeMasterProcesses"
-            ? callAfterTakeMaster(hook, facts.recovery.successor, facts.finding.key())
-            : Call{substitutePlaceholders(hook, facts), hookEnvironment(facts)};
-        call.environment.insert(QStringLiteral("BATON_TRIAL"), QStringLiteral("1"));
+        Call call = trialCall(list, hook, servers);
+        call.patience.limit = settings->timeout * std::max<qsizetype>(1, servers.size());
         failed += !runNoted(*settings, list, call, note).ok();
     }
     return failed;
+}
+
+Status HookRunner::tryRebuild(const QList<InstanceKey> &servers, const HookPatience &patience, QString &output) const
+{
+    const auto settings = m_settings.get();
+    const QString list = kRebuildHooks.toString();
+    for (const QString &hook : settings->lists.value(list)) {
+        if (!offersRebuildTrial(hook))
+            continue;
+        Call call = trialCall(list, hook, servers);
+        call.patience = patience;
+        call.output = &output;
+        BATON_CHECK(runOne(*settings, call, [](const QString &) {}));
+    }
+    return Done{};
+}
+
+bool HookRunner::hasRebuildTrial() const
+{
+    return std::ranges::any_of(m_settings.get()->lists.value(kRebuildHooks.toString()), offersRebuildTrial);
 }
 
 Status HookRunner::runNoted(const HookSettings &settings, const QString &list, const Call &call, const Note &note) const

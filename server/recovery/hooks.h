@@ -94,8 +94,11 @@ public:
     /// PostTakeMasterProcesses: they get both servers as arguments and in two variables, and no placeholders.
     void runAfterTakeMaster(const InstanceKey &successor, const InstanceKey &demoted, const Note &note) const;
     /// Runs every command of a list with sample values, about servers that cannot exist, and with BATON_TRIAL=1. Gives the number of those
-    /// that failed.
-    int tryOut(const QString &list, const Note &note) const;
+    /// that failed. `servers` are real ones, for BATON_TRIAL_SERVERS.
+    int tryOut(const QString &list, const Note &note, const QList<InstanceKey> &servers = {}) const;
+    /// The same for only those rebuild hooks that offer a trial, up to the first that fails; `output` gets what that one has printed.
+    Status tryRebuild(const QList<InstanceKey> &servers, const HookPatience &patience, QString &output) const;
+    bool hasRebuildTrial() const;
     bool hasHooks(const QString &list) const { return !m_settings.get()->lists.value(list).isEmpty(); }
     /// Whether hooks rebuild such a server. The sample mariadb-rebuild leaves MySQL servers to the clone plugin.
     bool rebuilds(const ServerVersion &version) const;
@@ -110,6 +113,7 @@ private:
         QString *output = nullptr;
     };
     static Call callAfterTakeMaster(const QString &hook, const InstanceKey &successor, const InstanceKey &demoted);
+    static Call trialCall(const QString &list, const QString &hook, const QList<InstanceKey> &servers);
     Status runNoted(const HookSettings &settings, const QString &list, const Call &call, const Note &note) const;
     Status runOne(const HookSettings &settings, const Call &call, const Note &note) const;
     Published<HookSettings> m_settings;

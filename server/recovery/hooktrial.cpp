@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/hooktrial.h"
 
+#include "server/config/reading/textfile.h"
+
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <QStandardPaths>
@@ -121,6 +123,15 @@ QStringList troublesBeforeFailover(const HookSettings &settings)
             troubles << QStringLiteral("%1 would fail: %2 (hook %3)").arg(list, trouble, QString::number(number));
     }
     return troubles;
+}
+
+bool offersRebuildTrial(const QString &command)
+{
+    static const QRegularExpression oneProgram(
+        QStringLiteral(R"re((?(DEFINE)(?<word>(?:'[^']*'|"[^"`(\\]*"|\d?>&\d|[^\s'"`;&|()\\])++)))re"
+                       R"re(\A(?:env +)?(?:(?!BATON_)\w+=(?&word)? +)*(?<program>/[\w./,:@%+-]+)(?: +(?&word))*\z)re"));
+    const QString program = oneProgram.match(command.trimmed()).captured(u"program");
+    return QFileInfo(program).isFile() && readSmallFile(program).valueOr({}).contains(kTrialServers.toLatin1());
 }
 
 } // namespace baton

@@ -10,4 +10,11 @@ namespace baton {
 /// them: the program cannot be started, or a file for the output cannot be written. What only the shell can work out is not judged.
 QStringList troublesBeforeFailover(const HookSettings &settings);
 
+/// In a trial of a rebuild hook: the real servers to check, as `host:port`, separated by spaces.
+inline constexpr QStringView kTrialServers = u"BATON_TRIAL_SERVERS";
+
+/// Whether a command of RebuildOldMasterProcesses may be run as a trial. Any other might rebuild in earnest. It must start just one
+/// program, by its absolute path, whose file mentions kTrialServers; no hook from before that variable does. Reads that file.
+bool offersRebuildTrial(const QString &command);
+
 } // namespace baton

@@ -61,6 +61,28 @@ void warnOfCloneStart(ServerJobs &jobs, Plan &plan, const FleetSnapshot &fleet)
                   {plan.order.server.toString(), source, remedy});
 }
 
+Status tryRebuildHooks(const HookRunner &hooks, const Plan &plan, const QString &nodeHost,
+                       const std::atomic<bool> &stopping)
+{
+    for (const Stage &stage : plan.stages) {
+        const auto copy = std::ranges::find(stage.steps, kRebuildHooks, &Step::hooks);
+        if (copy == stage.steps.end())
+            continue;
+        QString output;
+        const HookPatience patience{{}, [&stopping] { return stopping ? u"Baton is being stopped"_s : QString(); }};
+        if (const Status tried = hooks.tryRebuild({copy->target, copy->other}, patience, output); !tried.ok()) {
+            const bool showsOutput = plan.order.orderer == Orderer::Person && !output.isEmpty();
+            return Error{
+                ErrorCode::Conflict,
+                u"%1 is unchanged, because the trial of %2 has failed on %3: %4. To repeat the trial, run there: "
+                "sudo baton hooks --try %2%5"_s.arg(copy->target.toString(), kRebuildHooks, nodeHost,
+                                                    tried.error().message,
+                                                    showsOutput ? u"\nThe hook's output:\n"_s + output : QString())};
+        }
+    }
+    return Done{};
+}
+
 /// False if the check has found what the preview reports, too, and what the next attempt would meet again: no GTIDs, purged binlogs, or
 /// no program that can read them.
 static bool isSavable(const Result<bool> &checked)

@@ -16,6 +16,11 @@ void addSavingForecast(const ChangeParts &parts, ServerJobs &jobs, Plan &plan, c
 /// For the preview of a clone under a durability policy: warns if Baton cannot keep the copy from replicating when it restarts.
 void warnOfCloneStart(ServerJobs &jobs, Plan &plan, const FleetSnapshot &fleet);
 
+/// Before a rebuild by hooks changes anything: their trial for the server and its donor. Passes for other plans, and for hooks without a
+/// trial. Only a person's order gets the hook's output, which may hold secrets.
+Status tryRebuildHooks(const HookRunner &hooks, const Plan &plan, const QString &nodeHost,
+                       const std::atomic<bool> &stopping);
+
 /// What a change that replaces no master needs while it runs: the hooks after take-master, and for a rebuild its hooks, its tag and the
 /// saving of the transactions that it deletes.
 class ChangeDelegate final : public PlanDelegate

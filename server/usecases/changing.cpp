@@ -408,6 +408,8 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
         }
         if (const Status free = m_parts.serverClaims.check(*plan); !free.ok())
             return {nothingDone(free.error())};
+        if (const Status tried = tryRebuildHooks(m_parts.hooks, *plan, m_parts.nodeHost, m_stopping); !tried.ok())
+            return {tried, *plan};
         if (plan->successor.isValid() && !plan->isSwitch())
             (void)m_parts.plans.interruptRepairs(serversOf(*plan), m_parts.clock.wall()); // if not, savePlan() refuses
         const QString uid = plan->successor.isValid()

@@ -51,6 +51,14 @@ int exitCodeOf(const QList<Check> &checks)
     return checks.first().rule == kUnknownRule ? kExitUnknown : kExitDone;
 }
 
+void sortWorstFirst(Checkup &checkup)
+{
+    const QList<int> worstFirst{2, 1, kExitUnknown, kExitDone};
+    std::stable_sort(checkup.clusters.begin(), checkup.clusters.end(), [&](const auto &a, const auto &b) {
+        return worstFirst.indexOf(exitCodeOf(a.second)) < worstFirst.indexOf(exitCodeOf(b.second));
+    });
+}
+
 /// The cluster under the alias that the service would give it.
 ClusterPtr withAlias(const ClusterPtr &cluster, const Settings &settings, const CliPorts &ports)
 {
@@ -124,12 +132,15 @@ Survey surveyWithTrials(const Settings &settings, const QList<InstanceKey> &seed
         seeds, settings, [&](const InstanceKey &key) { return ports.connect(settings, key); }, trial, ports.clock);
 }
 
+/// Whether the rebuild hooks are tried. If so, the process may end up as the service's user.
+enum class HookTrial { Skipped, Run };
+
 Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPorts &ports, bool isBatonsLogin,
-                const ReportedRoutes &reported = {})
+                HookTrial trial = HookTrial::Skipped, const ReportedRoutes &reported = {})
 {
     settings.mySqlTopologyReadTimeoutSeconds = settings.mySqlDiscoveryReadTimeoutSeconds;
     const DoctorRecords records(settings, ports.clock.wall());
-    const Survey survey = surveyWithTrials(settings, seeds + records.writersBeside(seeds), ports, isBatonsLogin);
+    Survey survey = surveyWithTrials(settings, seeds + records.writersBeside(seeds), ports, isBatonsLogin);
     Checkup checkup;
     checkup.silenced = settings.doctorSilencedRules;
     checkup.silenced.removeDuplicates();
@@ -140,15 +151,22 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
         checkup.silenced + (isBatonsLogin ? QStringList() : QStringList{u"old-master-account"_s});
     bool reachedAny = false;
     QHash<QString, Error> unreachable;
+    QList<ClusterPtr> clusters;
+    QHash<QString, QList<ProxyFacts>> proxies;
     for (const ClusterPtr &found : records.asRecorded(survey.clusters)) {
-        const ClusterPtr cluster = records.withPlaces(*withAlias(found, settings, ports));
+        clusters << records.withPlaces(*withAlias(found, settings, ports));
+        proxies.insert(clusters.last()->name, askProxies(clusters.last(), records, settings, unreachable, reported));
+    }
+    if (trial == HookTrial::Run && !skipped.contains(kRebuildHookRule))
+        addRebuildTrials(hookSettings(settings), clusters, survey.configs);
+    for (const ClusterPtr &cluster : std::as_const(clusters)) {
         const Examination examination{*cluster,
                                       survey.configs,
                                       policy,
                                       skipped,
                                       fleet,
                                       problemsWithoutMarks(*cluster, policy, survey.rehearsal),
-                                      askProxies(cluster, records, settings, unreachable, reported),
+                                      proxies.value(cluster->name),
                                       records.protectionOf(*cluster),
                                       records.batonSites(*cluster),
                                       records.durabilityOf(*cluster)};
@@ -157,10 +175,7 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
         reachedAny |=
             std::ranges::any_of(cluster->servers, [](const ServerPtr &one) { return one->observation.valid(); });
     }
-    const QList<int> worstFirst{2, 1, kExitUnknown, kExitDone};
-    std::stable_sort(checkup.clusters.begin(), checkup.clusters.end(), [&](const auto &a, const auto &b) {
-        return worstFirst.indexOf(exitCodeOf(a.second)) < worstFirst.indexOf(exitCodeOf(b.second));
-    });
+    sortWorstFirst(checkup);
     if (reachedAny)
         checkup.exitCode = exitCodeOf(checkup.clusters.first().second);
     return checkup;
@@ -356,8 +371,8 @@ Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &por
         BATON_TRY(key, InstanceKey::parse(name, int(settings.defaultInstancePort)));
         seeds << key;
     }
-    Checkup checkup =
-        checkUp(settings, seeds, ports, !arguments.given.contains(u"user"), reportedRoutes(arguments, ports));
+    Checkup checkup = checkUp(settings, seeds, ports, !arguments.given.contains(u"user"), HookTrial::Run,
+                              reportedRoutes(arguments, ports));
     if (arguments.given.contains(u"user"))
         nameLoginFlags(checkup);
     return checkup;

@@ -3,41 +3,57 @@
 #include "server/cli/tools/hookscommand.h"
 
 #include "model/json/wire.h"
+#include "model/planning/changes/rebuilding.h"
 #include "model/text/nearestword.h"
-#include "server/core/systemuser.h"
-#include "server/recovery/hooks.h"
+#include "server/cli/tools/doctorrecords.h"
+#include "server/cli/tools/rebuildtrials.h"
+#include "server/config/settings.h"
+#include "server/core/clock.h"
 
 #include <QTextStream>
-#include <pwd.h>
-#include <unistd.h>
 
 namespace baton {
 
 using namespace Qt::StringLiterals;
 
-/// Root may do much that the service may not, so its trial would prove little. False when that has failed.
-static bool becomeServiceUser()
+/// The servers that the rebuild hooks are for: those in the backend, or else the seeds.
+static QList<InstanceKey> serversToRebuild(const HookRunner &hooks, const Settings &settings)
 {
-    const passwd *user = ::geteuid() == 0 ? ::getpwnam("baton") : nullptr;
-    return !user || (becomeUser(*user) && ::chdir("/") == 0);
+    const DoctorRecords records(settings, SystemClock().wall());
+    QList<InstanceKey> keys;
+    for (const ServerPtr &server : records.fleet().servers) {
+        if (hooks.rebuilds(server->instance.version))
+            keys << server->key();
+    }
+    for (const QString &seed : records.fleet().servers.isEmpty() ? settings.discoverySeeds : QStringList()) {
+        if (const Result<InstanceKey> key = InstanceKey::parse(seed, int(settings.defaultInstancePort)))
+            keys << *key;
+    }
+    std::sort(keys.begin(), keys.end());
+    return keys;
 }
 
-static int tryHooks(const HookSettings &hooks, const QString &list, const Streams &streams)
+static int tryHooks(const Settings &settings, const QString &list, const Streams &streams)
 {
-    const qsizetype count = hooks.lists.value(list).size();
+    const HookSettings configured = hookSettings(settings);
+    const qsizetype count = configured.lists.value(list).size();
     if (count == 0) {
         streams.out << u"%1 has no commands.\n"_s.arg(list);
         return kExitDone;
     }
-    if (!becomeServiceUser()) {
-        streams.err << u"Cannot become the user baton; call this as the service's user.\n"_s;
+    const HookRunner hooks(configured);
+    const bool checksServers = list == kRebuildHooks && hooks.hasRebuildTrial();
+    const QList<InstanceKey> servers = checksServers ? serversToRebuild(hooks, settings) : QList<InstanceKey>();
+    const Result<QString> user = becomeServiceUser();
+    if (!user) {
+        streams.err << u"The hooks are not tried: %1.\n"_s.arg(user.error().message);
         return kExitFatal;
     }
-    const passwd *user = ::getpwuid(::geteuid());
-    streams.out << u"Running as %1, with sample values and BATON_TRIAL=1.\n"_s.arg(
-        user ? QString::fromLocal8Bit(user->pw_name) : QString::number(::geteuid()));
-    const int failed =
-        HookRunner(hooks).tryOut(list, [&streams](const QString &line) { streams.out << line << Qt::endl; });
+    streams.out << u"Running as %1, with sample values and BATON_TRIAL=1.\n"_s.arg(*user);
+    if (checksServers && servers.isEmpty())
+        streams.out << u"Baton knows no server that these hooks would rebuild, so BATON_TRIAL_SERVERS is not set.\n"_s;
+    const int failed = hooks.tryOut(
+        list, [&streams](const QString &line) { streams.out << line << Qt::endl; }, servers);
     streams.out << u"%1 of %2 failed.\n"_s.arg(failed).arg(count);
     return failed == 0 ? kExitDone : kExitFatal;
 }
@@ -78,7 +94,7 @@ int runHooks(const Arguments &arguments, const Settings &settings, const Streams
     }
     for (const QString &list : std::as_const(lists)) {
         if (list.compare(asked.last(), Qt::CaseInsensitive) == 0)
-            return tryHooks(hooks, list, streams);
+            return tryHooks(settings, list, streams);
     }
     streams.err << u"There is no list of hooks called '%1'%2; there are %3\n"_s.arg(
         asked.last(), didYouMean(asked.last(), lists), lists.join(u", "));

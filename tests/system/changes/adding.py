@@ -5,6 +5,7 @@
 import concurrent.futures
 import pathlib
 import fcntl
+import json
 import os
 import re
 import shlex
@@ -126,7 +127,7 @@ class AddedByBackup(WithSampleHook):
     def test_an_empty_server_becomes_a_replica(self):
         trial = subprocess.run([self.baton.binary, f"--config={self.baton.config}", "hooks", "--try", "RebuildOldMasterProcesses"],
                                capture_output=True, text=True, timeout=process.HANG_LIMIT, check=False)
-        self.assertIn("127.0.0.1 has the programs", trial.stdout, trial.stderr)
+        self.assertIn(f"127.0.0.1 has the programs, and the login for port {self.donor.port}", trial.stdout, trial.stderr)
         (self.new.data / "server.key").touch()
         with self.sb.writer(rate=20) as writer:
             writer.await_ack(0, 10)
@@ -134,6 +135,29 @@ class AddedByBackup(WithSampleHook):
         self.assert_is_replica()
         self.assertTrue((self.new.data / "server.key").exists())
         self.assertEqual(list(self.new.data.parent.glob("*.rebuild*")), [])
+
+    def test_a_node_that_cannot_log_in_is_reported_and_leaves_a_broken_replica_alone(self):
+        def failed_trials() -> list[dict]:
+            doctor = subprocess.run([self.baton.binary, "doctor", "-json", "--config", self.baton.config, "--api",
+                                     f"http://{self.baton.settings['ListenAddress']}"],
+                                    capture_output=True, text=True, timeout=process.HANG_LIMIT, check=False)
+            return [check for cluster in json.loads(doctor.stdout)["clusters"] for check in cluster["checks"]
+                    if check["rule"] == "rebuild-hook"]
+        self.assertEqual(failed_trials(), [])
+        self.rebuild()
+        self.sb.master.sql("CREATE DATABASE dropped")
+        self.sb.caught_up("n3", "n1", process.HANG_LIMIT)
+        self.new.sql("SET sql_log_bin = 0; DROP DATABASE dropped; SET sql_log_bin = 1")
+        self.sb.master.sql("CREATE TABLE dropped.t (id INT PRIMARY KEY)")
+        self.wait(lambda: self.baton.instance("n3")["LastSQLError"], process.HANG_LIMIT, "the replica does not break")
+        shell = self.sb.folder / "shell"
+        shell.write_text("echo 'Permission denied (publickey).' >&2; exit 255\n")
+        self.assertEqual([(one["severity"], len(one["servers"]), "publickey" in one["consequence"]) for one in failed_trials()],
+                         [("warning", 3, True)])
+        self.assertRegex(self.rebuild(1).stderr, "(?s)is unchanged, because the trial.*publickey")
+        self.assertEqual(self.new.sql("SHOW SLAVE STATUS")[0]["Master_Host"], self.sb.master.host)
+        self.assertNotIn("baton-skipped", self.command("tags", "-i", self.new.address))
+        self.ends_otherwise = "n3 stays broken"
 
     def test_a_busy_donor_with_parallel_workers_gives_every_row_once(self):
         self.donor.sql("STOP SLAVE; SET GLOBAL slave_parallel_threads = 4; START SLAVE")
@@ -162,7 +186,7 @@ class AddedByBackup(WithSampleHook):
         login = self.sb.folder / f"{self.new.port}.cnf"
         usual = login.read_text()
         login.write_text(usual.replace(str(self.new.socket), str(self.donor.socket)))
-        self.assertIn("does not lead to a read-only server", self.rebuild(1).stderr)
+        self.assertIn(f"does not lead to the server on port {self.new.port}", self.rebuild(1).stderr)
         login.write_text(usual)
         with (self.sb.folder / f"{self.donor.port}.cnf").open("a") as options:
             options.write("[mariadb-backup]\nuser=nobody\n")

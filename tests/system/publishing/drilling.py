@@ -43,6 +43,7 @@ class Drills(WithVerbs):
     def test_it_passes_twice_without_hooks_and_does_not_count_as_flapping(self):
         self.set_up(RecoveryPeriodBlockSeconds=3600)
         self.assertIn("The detection of a failure was not tested", self.verb(0, *self.order, "--yes"))
+        self.assertNotIn("NOT-READY", (self.baton.folder / "drill-shop.txt").read_text(encoding="utf-8"))
         self.await_ok()
         rounds = json.loads(self.verb(0, *self.order, "--yes", "--json"))["rounds"]
         self.assertEqual([(one["passed"], one["lost"]) for one in rounds], [(True, 0)] * 3)

@@ -247,6 +247,8 @@ const QList<Defect> kDefects{
     {"binlog-program info m", [](Patient &p) { p.policy.lacksMySqlBinlog = true; }},
     {"binlog-program info m", [](Patient &p) { p.policy.lacksTaggedBinlog = true; }},
     {"", [](Patient &p) { p.policy.lacksMariaDbBinlog = true; }},
+    {"rebuild-hook warning b", [](Patient &p) { p.config('b').failedRebuildTrial = u"as baton on baton1: no key"_s; }},
+    {"rebuild-hook info m", [](Patient &p) { p.config('m').lacksRebuildTrial = p.config('b').lacksRebuildTrial = true; }},
     {"unsaved-rebuild warning m", [](Patient &p) { p.policy.hasHooksToRebuild = p.policy.rejoinOldMaster = true; }},
     {"", [](Patient &p) { p.policy.hasHooksToRebuild = p.policy.rejoinOldMaster = p.policy.requireSavedTransactions = true; }},
     {"durability info m", [](Patient &p) { p.accepted.clear(); }},

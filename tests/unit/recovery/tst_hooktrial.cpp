@@ -12,7 +12,53 @@ class TstHookTrial : public QObject
 {
     Q_OBJECT
 
+    static void writeScript(const QString &path, const QByteArray &text)
+    {
+        QFile file(path);
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write("#!/bin/sh\n" + text) > 0
+                && file.setPermissions(file.permissions() | QFile::ExeOwner));
+    }
+
 private Q_SLOTS:
+    void onlyAHookThatKnowsTheTrialIsTried_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<bool>("isTried");
+        for (const char *command :
+             {"%1/new", " %1/new {failedHost} 'a;b' >>/dev/null 2>&1\n", "env A= B=\"$HOME x\" %1/new",
+              "REBUILD_STOP='cd / && stop' REBUILD_SUDO='' %1/new"})
+            QTest::newRow(command) << QString::fromLatin1(command) << true;
+        for (const char *command : {"%1/old", "%1/old %1/new", "%1/old BATON_TRIAL_SERVERS", "%1/missing", "%1", "new",
+                                    "%1/new &", "%1/new; %1/old", "%1/new\n%1/old", "%1/new && %1/old",
+                                    "%1/new | %1/old", "%1/new $(%1/old)", "A=\"`%1/old`\" %1/new", "A=%1/new %1/old",
+                                    "BATON_TRIAL= %1/new", "env -i %1/new", "sudo %1/new", "/bin/sh %1/new"})
+            QTest::newRow(command) << QString::fromLatin1(command) << false;
+    }
+    void onlyAHookThatKnowsTheTrialIsTried()
+    {
+        QFETCH(QString, command);
+        const QTemporaryDir folder;
+        writeScript(folder.filePath(u"new"_s), "echo $BATON_TRIAL_SERVERS");
+        writeScript(folder.filePath(u"old"_s), "echo $BATON_TRIAL");
+        QTEST(offersRebuildTrial(command.replace(u"%1"_s, folder.path())), "isTried");
+    }
+
+    void theTrialNamesRealServersOnlyInItsOwnVariable()
+    {
+        const QTemporaryDir folder;
+        writeScript(folder.filePath(u"new"_s), "echo $BATON_TRIAL $BATON_TRIAL_SERVERS $1 $ORC_DONOR_HOST; exit 3");
+        HookSettings settings;
+        QStringList &hooks =
+            settings.lists[u"RebuildOldMasterProcesses"_s] = {u"touch "_s + folder.filePath(u"rebuilt"_s)};
+        const QList<InstanceKey> servers{{u"db3"_s, 3306}, {u"db2"_s, 3307}};
+        QString output;
+        QVERIFY(!HookRunner(settings).hasRebuildTrial() && HookRunner(settings).tryRebuild(servers, {}, output).ok());
+        hooks << folder.filePath(u"new {failedHost}"_s);
+        QVERIFY(HookRunner(settings).hasRebuildTrial() && !HookRunner(settings).tryRebuild(servers, {}, output).ok());
+        QCOMPARE(output, u"1 db3:3306 db2:3307 old-master.invalid new-master.invalid"_s);
+        QVERIFY(!QFile::exists(folder.filePath(u"rebuilt"_s)));
+    }
+
     void whatIsPlainToSee_data()
     {
         QTest::addColumn<QString>("command");

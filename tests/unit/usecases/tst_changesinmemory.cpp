@@ -175,6 +175,30 @@ private Q_SLOTS:
         }
     }
 
+    void aRebuildWhoseTrialFailsChangesNothing()
+    {
+        Town town;
+        Policy policy = Town::policy();
+        policy.hasHooksToRebuild = true;
+        town.changes.reconfigure(policy);
+        QFile hook(town.store.folder.filePath(u"hook"_s));
+        QVERIFY(hook.open(QIODevice::WriteOnly)
+                && hook.write("#!/bin/sh\necho no key for $BATON_TRIAL_SERVERS; exit 3") > 0
+                && hook.setPermissions(hook.permissions() | QFile::ExeOwner));
+        hook.close();
+        town.hooks.reconfigure({{{u"RebuildOldMasterProcesses"_s, {hook.fileName()}}}});
+        QCOMPARE(town.make(u"detach-replica-master-host"_s, u"c"_s), QString());
+        const auto tags = [&town] {
+            return town.store.value(u"select count(*) from database_instance_tags"_s).toInt();
+        };
+        const auto before = std::pair(town.servers.changes(), tags());
+        const QString refusal = town.make(u"rebuild"_s, u"c"_s, u"b"_s);
+        QVERIFY2(refusal.startsWith(u"c:3306 is unchanged, because the trial of RebuildOldMasterProcesses has failed")
+                     && refusal.endsWith(u"\nno key for c:3306 b:3306"),
+                 qPrintable(refusal));
+        QCOMPARE(std::pair(town.servers.changes(), tags()), before);
+    }
+
     /// Somebody works on it, and a change would be refused.
     void aPlanWarnsOfMaintenance()
     {
