@@ -104,11 +104,21 @@ Status checkWords(const Arguments &arguments)
     const QStringList known = ownWords() << u"cli"_s << u"help"_s;
     if (first.isEmpty() || known.contains(first))
         return checkOutput(arguments);
-    if (findCommand(first))
-        return Error{ErrorCode::InvalidArgument, u"%1 must be the first word, or follow -c: baton -c %1"_s.arg(first)};
     if (!arguments.command.isEmpty())
         return Error{ErrorCode::InvalidArgument, u"'%1' belongs to no flag of -c %2"_s.arg(first, arguments.command)};
+    if (findCommand(first))
+        return Error{ErrorCode::InvalidArgument, u"%1 must be the first word, or follow -c: baton -c %1"_s.arg(first)};
     return Error{ErrorCode::InvalidArgument, u"There is nothing called '%1'%2"_s.arg(first, didYouMean(first, known))};
+}
+
+/// `baton COMMAND` for a command that the client lacks, because it needs no service: it stands for `baton -c COMMAND`.
+QStringList withCommandFlag(QStringList words)
+{
+    const qsizetype at = firstWordAt(words);
+    const CommandSpec *spec = at < 0 || findWord(words.at(at)) ? nullptr : findCommand(words.at(at));
+    if (spec && !spec->isRemote() && parseArguments(words.first(at)).valueOr({}).command.isEmpty())
+        words.insert(at, u"-c"_s);
+    return words;
 }
 
 /// `cli` and `http` are words that upstream knows; the command may also be given without any.
@@ -129,7 +139,7 @@ int dispatch(const Arguments &arguments, const Settings &settings, const Streams
 
 int runBaton(const QStringList &words, const Streams &streams, const CliPorts &ports)
 {
-    const Result<Arguments> parsed = parseArguments(words);
+    const Result<Arguments> parsed = parseArguments(withCommandFlag(words));
     if (!parsed) {
         streams.err << parsed.error().message
                     << u"\nbaton %1-h lists the flags\n"_s.arg(findVerb(firstWord(words)) ? firstWord(words) + u' '

@@ -150,18 +150,23 @@ bool isFollowedByFlags(const QString &word)
 
 QString firstWord(const QStringList &words)
 {
+    return words.value(firstWordAt(words));
+}
+
+qsizetype firstWordAt(const QStringList &words)
+{
     for (qsizetype at = 0; at < words.size(); ++at) {
         if (!isFlag(words[at]))
-            return words[at];
+            return at;
         const Result<FlagWord> flag = takeApart(words[at]);
         if (!flag)
-            return {};
+            return -1;
         const FlagSpec *spec = flagNamed(flagSpecs(), flag->name);
         spec = spec ? spec : flagNamed(verbFlagSpecs(), longName(flag->name));
         if (!flag->hasValue && (!spec || std::holds_alternative<QString Arguments::*>(spec->member)))
             ++at;
     }
-    return {};
+    return -1;
 }
 
 Result<Arguments> parseArguments(const QStringList &words)

@@ -97,6 +97,8 @@ Result<Arguments> parseArguments(const QStringList &words);
 
 /// The first word that is neither a flag nor a flag's value; empty if there is none.
 QString firstWord(const QStringList &words);
+/// Its index, or -1.
+qsizetype firstWordAt(const QStringList &words);
 
 /// `-i` holds several instances, separated by commas or white space.
 QStringList splitInstances(const QString &text);

@@ -124,9 +124,12 @@ static Status checkCommand(const CommandSpec *spec, const Arguments &arguments, 
     if (settings.raftEnabled && !arguments.ignoreRaftSetup && !(spec && spec->local.alsoWithRaft)) {
         return Error{
             ErrorCode::Forbidden,
-            u"RaftEnabled is set: commands go to the leader, through `baton COMMAND` without -c, orchestrator-client or the HTTP API%1. "
-            "-ignore-raft-setup runs them on this node's backend all the same, which the other nodes do not see"_s.arg(
-                routeOf(spec))};
+            spec && !spec->isRemote()
+                ? u"RaftEnabled is set, and %1 cannot be sent to the leader. -ignore-raft-setup runs it on this node's "
+                  "backend, which the other nodes do not see"_s.arg(arguments.command)
+                : u"RaftEnabled is set: commands go to the leader, through `baton COMMAND` without -c, orchestrator-client or the HTTP API%1. "
+                  "-ignore-raft-setup runs them on this node's backend all the same, which the other nodes do not see"_s
+                      .arg(routeOf(spec))};
     }
     if (spec)
         return checkFlags(*spec, arguments);

@@ -183,6 +183,12 @@ private Q_SLOTS:
         QTest::newRow("-c CMD help") << u"-c topology help"_s << 0 << u"topology:\n  Draw"_s << none << none;
         QTest::newRow("unknown command") << u"-c clustres"_s << 1 << none << none << u"did you mean clusters?"_s;
         QTest::newRow("dump-config") << u"-c dump-config"_s << 0 << u"{\"Debug\":false,"_s << none << none;
+        QTest::newRow("a command that needs no service, as a word")
+            << u"dump-config"_s << 0 << u"{\"Debug\":false,"_s << none << none;
+        QTest::newRow("such a word among flags")
+            << u"-quiet test-webhooks --pattern chat"_s << 1 << none << none << u"No webhook can be used"_s;
+        QTest::newRow("such a word beside -c") << u"-c clusters test-webhooks"_s << 2 << none
+                                               << u"'test-webhooks' belongs to no flag of -c clusters"_s << none;
         QTest::newRow("redeploy") << u"-c redeploy-internal-db"_s << 0 << u"Redeployed internal db"_s << none << none;
         QTest::newRow("custom-command") << u"-c custom-command"_s << 1 << none << none << u"agent"_s;
         QTest::newRow("continuous") << u"-c continuous"_s << 42 << none << none << none;
