@@ -61,9 +61,9 @@ int main(int argc, char **argv)
     if (const auto command = wantsHelp ? std::nullopt : baton::asClientWords(words.mid(1)))
         return finished(runCommandOfClient(*command, out, err), out, err);
     const bool compares = words.value(1) == u"compare";
-    if (compares
-            ? !wantsHelp
-            : !baton::findVerb(baton::firstWord(words.mid(1))) && baton::asksForClient(words.value(0), words.mid(1))) {
+    const QString first = baton::firstWord(words.mid(1));
+    const bool takesApi = baton::findVerb(first) || first == u"doctor";
+    if (compares ? !wantsHelp : !takesApi && baton::asksForClient(words.value(0), words.mid(1))) {
         const QProcessEnvironment environment = baton::clientEnvironment();
         return finished(compares ? baton::runCompare(words.mid(2), environment, out, err)
                                  : baton::runClient(

@@ -102,8 +102,9 @@ struct CommandSpec {
         };
         Kind kind = Kind::None;
         const char *operands = ""; ///< as the usage shows them
-        const char *flags = "";    ///< of a verb, without dashes; see verbFlags()
-        const char *command = "";  ///< of a verb: the command of `-c` whose request it sends
+        const char *flags =
+            ""; ///< of a verb, without dashes; see verbFlags(). Otherwise those of the verbs' that it takes too
+        const char *command = ""; ///< of a verb: the command of `-c` whose request it sends
     };
 
     const char *name = "";

@@ -57,9 +57,10 @@ std::vector<CommandSpec> wordRows() // NOLINT(readability-function-size): one ta
          "  -config FILE               the file to create or extend (the service's)\n"
          "  -yes                       make the changes without asking\n"
          "  Example: baton init -i db1:3306 -admin-user admin -alias shop\n"),
-        word("doctor", Reads, {TakesFlags, "[CLUSTER]"}, "check what a failover would lose",
+        word("doctor", Reads, {TakesFlags, "[CLUSTER]", "api auth headers-auth"}, "check what a failover would lose",
          "  Checks what a cluster would lose in a failover, and prints the remedies. Read-only; needs no service or backend.\n"
          "  baton doctor [CLUSTER | -i HOST:PORT] [-config FILE] [-user NAME] [-password-file FILE] [-silence RULE,...] [-output json]\n"
+         "  With --api URL or ORCHESTRATOR_API, that service says which servers CLUSTER has.\n"
          "  Exit code 0 ok, 1 warning, 2 critical, 3 unknown. `baton doctor rules` lists the rules.\n"
          "  `baton doctor remedies`, with the same flags, prints one my.cnf fragment, the SQL and the restarts in their order.\n"),
         word("proxy", Acts, {TakesFlags, "KIND CLUSTER"}, "print the configuration for haproxy or proxysql",

@@ -140,6 +140,13 @@ Result<Arguments> parseVerb(const CommandSpec &verb, const QStringList &words)
     return arguments;
 }
 
+/// A flag of the program, or one of the verbs' that this word takes too. `word` may be null.
+const FlagSpec *flagOf(const CommandSpec *word, const QString &name)
+{
+    const bool isBorrowed = word && QString::fromLatin1(word->word.flags).split(u' ').contains(longName(name));
+    return isBorrowed ? flagNamed(verbFlagSpecs(), longName(name)) : flagNamed(flagSpecs(), name);
+}
+
 bool isFollowedByFlags(const QString &word)
 {
     const CommandSpec *spec = findWord(word);
@@ -171,8 +178,9 @@ qsizetype firstWordAt(const QStringList &words)
 
 Result<Arguments> parseArguments(const QStringList &words)
 {
-    if (const CommandSpec *verb = findVerb(firstWord(words)))
-        return parseVerb(*verb, words);
+    const CommandSpec *word = findWord(firstWord(words));
+    if (word && word->word.kind == CommandSpec::Word::Kind::Verb)
+        return parseVerb(*word, words);
     Arguments arguments;
     qsizetype at = 0;
     for (; at < words.size(); ++at) {
@@ -186,7 +194,7 @@ Result<Arguments> parseArguments(const QStringList &words)
             break;
         }
         BATON_TRY(flag, takeApart(words[at]));
-        const FlagSpec *spec = flagNamed(flagSpecs(), flag.name);
+        const FlagSpec *spec = flagOf(word, flag.name);
         if (!spec && (flag.name == u"h" || flag.name == u"help")) {
             arguments.help = true;
             return arguments;

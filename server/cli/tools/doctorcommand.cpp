@@ -8,7 +8,9 @@
 #include "model/text/printable.h"
 #include "model/topology/clusternaming.h"
 #include "server/cli/tools/doctorrecords.h"
+#include "server/cli/tools/rebuildtrials.h"
 #include "server/cli/tools/reportedroutes.h"
+#include "server/cli/verbs/service.h"
 #include "server/config/reading/draft.h"
 #include "server/config/reading/textfile.h"
 #include "server/discovery/survey.h"
@@ -22,6 +24,7 @@
 #include <QProcessEnvironment>
 #include <QTextStream>
 #include <algorithm>
+#include <unistd.h>
 
 namespace baton {
 
@@ -329,17 +332,43 @@ bool wantsRemedies(const Arguments &arguments)
     return arguments.positional.value(1) == u"remedies";
 }
 
-/// The servers of a cluster that the backend knows by that alias or name. Any other `host:port` is a server.
-Result<QStringList> serversOfCluster(const QString &name, const Settings &settings, const CliPorts &ports)
+/// The servers that the service has in that cluster, or without a name all of them.
+Result<QStringList> serversOfService(const QString &name, verbs::Call &call)
 {
-    const DoctorRecords records(settings, ports.clock.wall());
+    BATON_TRY(service, verbs::Service::find(call));
+    BATON_TRY(clusters,
+              name.isEmpty() ? service.get(u"clusters-info"_s)
+                             : Result<QJsonValue>(QJsonArray{QJsonObject{{u"ClusterName"_s, name}}}));
+    QStringList names;
+    for (const QJsonValue cluster : clusters.toArray()) {
+        BATON_TRY(servers, service.get(u"cluster/"_s + verbs::encoded(cluster[u"ClusterName"].toString())));
+        for (const QJsonValue server : servers.toArray())
+            names << verbs::nameOf(server[u"Key"]);
+    }
+    if (names.isEmpty())
+        return Error{ErrorCode::NotFound, u"The service knows no such servers. `baton status` lists the clusters."_s};
+    return names;
+}
+
+/// The servers of the cluster with that alias or name. Any other `host:port` is a server. ORCHESTRATOR_API may be set for other commands,
+/// and the doctor must work while the service is down, so the backend is asked if that service does not tell.
+Result<QStringList> serversOfCluster(const QString &name, const Settings &settings, verbs::Call &call)
+{
+    QString serviceError;
+    if (call.arguments.config.isEmpty() && !clientEnvironment().value(u"ORCHESTRATOR_API"_s).isEmpty()) {
+        Result<QStringList> told = serversOfService(name, call);
+        if (told)
+            return told;
+        serviceError = u"\nORCHESTRATOR_API: "_s + told.error().message.section(u'\n', 0, 0);
+    }
+    const DoctorRecords records(settings, call.ports.clock.wall());
     if (const ClusterPtr cluster = records.fleet().findCluster(name))
         return serverNamesOf(*cluster);
     if (name.contains(u':'))
         return QStringList{name};
     return Error{ErrorCode::NotFound,
                  u"The backend has no cluster '%1', or cannot be read from here. `baton status` lists the clusters, "
-                 "and -i HOST:PORT names a server."_s.arg(name)};
+                 "and -i HOST:PORT names a server.%2"_s.arg(name, serviceError)};
 }
 
 QStringList defaultSeeds(const Arguments &arguments, const Settings &settings)
@@ -350,20 +379,30 @@ QStringList defaultSeeds(const Arguments &arguments, const Settings &settings)
     return known.isEmpty() ? QStringList{u"127.0.0.1"_s} : known;
 }
 
-Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &ports)
+Result<QStringList> requestedServers(const QStringList &clusters, const Settings &settings, verbs::Call &call)
+{
+    const Arguments &arguments = call.arguments;
+    if (arguments.given.contains(u"i"))
+        return splitInstances(arguments.instance);
+    if (!arguments.api.isEmpty())
+        return serversOfService(clusters.value(0), call);
+    return clusters.isEmpty() ? defaultSeeds(arguments, settings) : serversOfCluster(clusters.first(), settings, call);
+}
+
+Result<Checkup> requestedCheckup(const Arguments &arguments, const Streams &streams, const CliPorts &ports)
 {
     const QStringList clusters = arguments.positional.mid(wantsRemedies(arguments) ? 2 : 1);
     if (clusters.size() + int(arguments.given.contains(u"i")) > 1)
         return Error{ErrorCode::InvalidArgument, u"doctor takes one cluster, or servers with -i"_s};
+    static const QStringList flags =
+        u"config i user password-file silence output api auth b headers-auth e"_s.split(u' ');
     for (const QString &flag : arguments.given) {
-        if (!QStringList{u"config"_s, u"i"_s, u"user"_s, u"password-file"_s, u"silence"_s, u"output"_s}.contains(flag))
+        if (!flags.contains(flag))
             return Error{ErrorCode::InvalidArgument, u"doctor does not use -%1; see `baton help doctor`"_s.arg(flag)};
     }
     BATON_TRY(settings, doctorSettings(arguments));
-    BATON_TRY(names,
-              !clusters.isEmpty() ? serversOfCluster(clusters.first(), settings, ports)
-                                  : Result(arguments.given.contains(u"i") ? splitInstances(arguments.instance)
-                                                                          : defaultSeeds(arguments, settings)));
+    verbs::Call call{*findWord(u"doctor"_s), arguments, streams, ports, {streams.err, STDIN_FILENO, false}};
+    BATON_TRY(names, requestedServers(clusters, settings, call));
     if (names.isEmpty())
         return Error{ErrorCode::InvalidArgument, u"-i is empty: it names no server"_s};
     QList<InstanceKey> seeds;
@@ -386,7 +425,7 @@ int runDoctor(const Arguments &arguments, const Streams &streams, const CliPorts
         streams.out << (arguments.wantsJson() ? doctorRulesJson() : doctorRulesText());
         return kExitDone;
     }
-    const Result<Checkup> checkup = requestedCheckup(arguments, ports);
+    const Result<Checkup> checkup = requestedCheckup(arguments, streams, ports);
     if (!checkup) {
         streams.err << checkup.error().message << u'\n';
         return kExitUnknown;

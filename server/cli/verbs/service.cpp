@@ -79,7 +79,7 @@ Result<QString> requestOf(const QString &command, const QStringList &flags, cons
 QString withoutService(const Call &call)
 {
     const QString command = QString::fromLatin1(call.spec.word.command);
-    if (call.spec.effect == CommandSpec::Effect::StartsJob || command == u"readiness")
+    if (call.spec.effect == CommandSpec::Effect::StartsJob || command.isEmpty() || command == u"readiness")
         return {};
     const Arguments &arguments = call.arguments;
     QStringList words{u"baton"_s, u"-c"_s, call.operand().isEmpty() ? u"readiness"_s : command};

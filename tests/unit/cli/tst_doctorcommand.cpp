@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/tools/doctorcommand.h"
 #include "server/config/settings.h"
+#include "tests/support/answeringservice.h"
 #include "tests/support/handclock.h"
 #include "tests/support/memoryfleet.h"
 #include "tests/support/testmain.h"
 
+#include <QScopeGuard>
 #include <QTemporaryDir>
 #include <QTextStream>
 
@@ -96,6 +98,31 @@ private Q_SLOTS:
         QVERIFY2(p.printed.contains(u"(a:3306, b:3306)") && p.printed.endsWith(u"Silenced: version, gtid\n"),
                  qPrintable(p.printed));
         QCOMPARE(p.login, u"o/x"_s);
+    }
+
+    void asksTheServiceForTheServersOfACluster()
+    {
+        Practice p;
+        p.fleet.add(u"other"_s);
+        AnsweringService service;
+        service.others["lb-check"] = R"("OK")";
+        service.others["clusters-info"] = R"([{"ClusterName": "shop"}])";
+        service.others["cluster/shop"] = R"([{"Key": {"Hostname": "b", "Port": 3306}}])";
+        const auto findsShop = [&p](const QString &words) {
+            p.run(u"-user u "_s + words);
+            return p.printed.contains(u"Cluster a:3306 (a:3306, b:3306, c:3306)\n")
+                && p.printed.count(u"Cluster ") == 1;
+        };
+        QVERIFY2(findsShop(u"shop --api %1 -b anna:secret"_s.arg(service.address())), qPrintable(p.printed));
+        QVERIFY2(findsShop(u"--api "_s + service.address()), qPrintable(p.printed));
+        qputenv("ORCHESTRATOR_API", service.address().toUtf8());
+        const auto restore = qScopeGuard([] { qunsetenv("ORCHESTRATOR_API"); });
+        QVERIFY2(findsShop(u"shop"_s), qPrintable(p.printed));
+        service.others["cluster/b:3306"] = service.others["cluster/blog"] =
+            R"({"Code": "ERROR", "Message": "no such cluster"})";
+        QVERIFY2(findsShop(u"b:3306"_s), qPrintable(p.printed));
+        QCOMPARE(p.run(u"-user u blog"_s), kExitUnknown);
+        QVERIFY2(p.printed.endsWith(u"ORCHESTRATOR_API: no such cluster\n"), qPrintable(p.printed));
     }
 
     void aWrongRequestContactsNoServer()
