@@ -4,6 +4,8 @@
 #include "model/doctor/check.h"
 #include "model/text/quotedtext.h"
 #include "model/text/simpleduration.h"
+#include "server/cli/commands/runcommand.h"
+#include "server/cli/commands/storedfleet.h"
 #include "server/cli/init/configfiles.h"
 #include "server/cli/tools/reportcommand.h"
 #include "server/cli/verbs/drillclient.h"
@@ -12,8 +14,10 @@
 #include "server/core/randomtoken.h"
 #include "server/publishing/applicationroute.h"
 #include "server/recovery/hooks.h"
+#include "server/store/sql/database.h"
 
 #include <QFileInfo>
+#include <QJsonDocument>
 #include <QSaveFile>
 
 namespace baton::verbs {
@@ -392,6 +396,8 @@ private:
             note(checkRound({}));
         note(acknowledge());
         note(m_service.send(u"untag"_s, {u"-i"_s, old.toString(), u"-tag"_s, kDrillTag.toString()}));
+        if (errors.isEmpty())
+            note(await([this] { return readReadiness(); }));
         return errors.isEmpty() ? Status(Done{}) : failed(errors.join(u".\nAlso, "));
     }
 
@@ -449,6 +455,26 @@ Result<ServerLogin> applicationLogin(Call &call)
     return login;
 }
 
+/// The report is made from the backend, where the service stores what it sees a little later.
+void awaitReadyInBackend(const Call &call, const Settings &settings)
+{
+    Arguments arguments;
+    arguments.command = u"explain"_s;
+    arguments.alias = call.operand();
+    arguments.output = u"json"_s;
+    arguments.ignoreRaftSetup = arguments.skipContinuousRegistration = true;
+    const Deadline deadline{call.ports.clock.now() + 15s};
+    for (; openBackendToRead(settings).ok() && !deadline.passed(call.ports.clock.now()); call.ports.sleep(500ms, {})) {
+        QString json;
+        QTextStream out(&json);
+        if (runCommand(arguments, settings, {out, out}, call.ports) != kExitDone)
+            return;
+        const QJsonValue state = QJsonDocument::fromJson(json.toUtf8())[u"assessment"][u"state"];
+        if (state != u"not-ready"_s && state != u"failed"_s)
+            return;
+    }
+}
+
 void leaveReport(Call &call, const Settings &settings, const QString &outcome)
 {
     QString text = u"# Drill\n\n```text\n%1\n```\n\n"_s.arg(outcome);
@@ -491,6 +517,8 @@ Result<int> drill(Call &call)
         : drill.hasHooks()          ? u"The drill has passed."_s
                                     : u"The drill has passed. The detection of a failure was not tested."_s;
     call.say(drill.table().join(u'\n'));
+    if (played)
+        awaitReadyInBackend(call, settings);
     leaveReport(call, settings, (drill.table() << verdict).join(u'\n'));
     if (!played)
         return failed(verdict);

@@ -110,6 +110,18 @@ private Q_SLOTS:
         });
     }
 
+    void passesOnlyOnceTheClusterIsReadyAgain()
+    {
+        Site site;
+        site.after[u"rejoin/"_s] = [&site] {
+            site.readiness[u"ready"] = false;
+            site.readiness[u"blockers"] = QJsonArray{QJsonObject{{u"why"_s, u"a:3306 is catching up"_s}}};
+        };
+        QCOMPARE(site.run(), kExitFatal);
+        QVERIFY2(site.err.contains(u"The drill has failed: the cluster is not ready: a:3306 is catching up"),
+                 qPrintable(site.err));
+    }
+
     void aDryRunSaysWhatIsAtStake()
     {
         Site site;
