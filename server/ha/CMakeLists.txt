@@ -27,6 +27,7 @@ baton_add_library(baton_ha
     leadership.cpp
     nodereport.cpp
     raftapplier.cpp
+    raftelections.cpp
     raftentries.cpp
     raftfolder.cpp
     raftforcing.cpp

@@ -166,6 +166,11 @@ void RaftLoop::turn()
     const RaftEngineState before = std::exchange(m_state, raftEngineState(m_engine));
     if (m_state.isLeader || m_state.leader != 0)
         m_leaderTerm = m_state.term;
+    const Mono now = m_parts.machineClock.now();
+    m_elections.noteRunning(now);
+    if (const QString cause = m_elections.explain(before, m_state, m_roster.nameOf(before.leader), now);
+        !cause.isEmpty())
+        logWarning(cause);
     if (m_state.commitIndex != before.commitIndex)
         m_behindSince = kNever;
     if (m_state.leader != before.leader) // a rival group must hear of it at once
@@ -300,6 +305,7 @@ void RaftLoop::greetUnheard(Mono since, std::function<void()> heard)
 void RaftLoop::keepUp()
 {
     const Mono now = m_parts.machineClock.now();
+    m_elections.noteRunning(now);
     const bool isSettled = m_state.leader != 0 && (m_state.isLeader || m_urls.contains(m_state.leader));
     if (now >= m_nextGreetings) {
         m_nextGreetings = now + (isSettled && m_roster.hasEnoughVoters() ? 1000ms : 200ms);
@@ -548,6 +554,7 @@ Status RaftLoop::remove(const QString &name)
 Status RaftLoop::transferTo(const QString &name)
 {
     BATON_TRY(member, memberCalled(name));
+    m_elections.noteTransfer(name, m_parts.machineClock.now());
     return requested(raftEngineTransfer(m_engine, member));
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/ha/raftapplier.h"
+#include "server/ha/raftelections.h"
 #include "server/ha/raftengine.h"
 #include "server/ha/raftentries.h"
 #include "server/ha/raftfolder.h"
@@ -84,6 +85,7 @@ private:
     const Parts m_parts;
     RaftRoster m_roster;
     RaftRivals m_rivals;
+    ElectionCauses m_elections{m_parts.options.electionTimeout};
     NodeReport m_report;
     QString m_diskTrouble;
     Mono m_behindSince = kNever; ///< since when the leader is ahead, and this node has committed nothing

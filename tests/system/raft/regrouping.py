@@ -386,6 +386,38 @@ class Certified(Trio):
             self.assertEqual(stored(third, TAGS), [])
         self.assertEqual(self.ask(second, "raft-peers"), self.ask(first, "raft-peers"))
 
+    def test_a_follower_passes_on_who_has_asked_and_a_suspended_leader_says_why_it_was_replaced(self):
+        logins.write(self.files / "logins", {"anna": "hers", "readonly": "its"})
+        for node in self.group.nodes:
+            node.start(AuthenticationMethod="basic", HTTPAuthUser="dba", HTTPAuthPassword="shared",
+                       HTTPAuthFile=str(self.files / "logins"), AuditLogFile=str(self.files / "audit"))
+
+        def run(node: Baton, *words: str, **variables: str) -> subprocess.CompletedProcess:
+            return subprocess.run([node.binary, *words], capture_output=True, text=True, timeout=60, check=False,
+                                  env={"ORCHESTRATOR_SSL_CA_FILE": str(self.files / "ca.pem"), "LANG": "C.UTF-8"} | variables)
+
+        def as_login(node: Baton, login: str, *words: str) -> subprocess.CompletedProcess:
+            return run(node, *words, "--api", f"https://{node.settings['ListenAddress']}", "-b", login)
+        for number, node in enumerate(self.group.nodes):
+            order = ("tag", "db1:3306", "-t", f"t{number}")
+            self.group.wait(lambda node=node, order=order: as_login(node, "anna:hers", *order).returncode == 0, 60, "no tag is taken")
+            self.assertIn("Unauthorized", as_login(node, "readonly:its", *order).stderr)
+            self.assertEqual(run(node, "untag", *order[1:], "--config", str(node.config), SUDO_USER="bob").returncode, 0)
+        for pattern in ("put-instance-tag.*by: anna", "delete-instance-tag.*by: bob via sudo as dba"):
+            self.group.wait(lambda pattern=pattern: len(re.findall(pattern, (self.files / "audit").read_text())) >= 3, 30,
+                            f"the audit lacks {pattern}")
+
+        name = as_login(self.group.nodes[0], "readonly:its", "raft-leader").stdout.strip()
+        leader = next(node for node in self.group.nodes if name_of(node) == name)
+        sizes = {node: node.log.stat().st_size for node in self.group.nodes}
+        leader.suspend()
+        self.group.wait(lambda: any(f"not heard from the raft leader {name}" in node.log_text(sizes[node])
+                                    and "This node is the raft leader" in node.log_text(sizes[node]) for node in self.group.others(leader)),
+                        60, "no follower says why it has taken over")
+        leader.resume()
+        self.group.wait(lambda: re.search("no longer the raft leader.*itself did not run for", leader.log_text(sizes[leader])), 60,
+                        "the old leader does not say why it was replaced")
+
     def test_nodes_that_do_not_verify_take_any_certificate(self):
         for node in self.group.nodes:
             node.start(SSLSkipVerify=True, SSLCertFile=str(self.files / "old.pem"), SSLPrivateKeyFile=str(self.files / "old.key"))
