@@ -140,6 +140,20 @@ static HttpReply bulkInstances(const HandlerParts &parts)
     return jsonReply(fleet->servers.isEmpty() ? QByteArray("null") : toJson(fleet->servers.keys()));
 }
 
+/// Baton advises read_only=ON at each start wherever it makes a restarted master writable itself.
+static QString adviceOnReadOnly(const ServerPtr &server, const Policy &policy)
+{
+    if (!server || (!policy.recoverNonWriteableMaster && warningOfForget(*server).isEmpty()))
+        return {};
+    const Instance &master = server->instance;
+    const bool canPersist = master.version.isMySqlFamily() && master.version.isAtLeast(8);
+    return QStringLiteral(
+               "Baton no longer makes %1 writable after a restart. Remove read_only and super_read_only from "
+               "its my.cnf%2, or it stays read-only then.")
+        .arg(master.key.toString(),
+             canPersist ? QStringLiteral(", and run RESET PERSIST IF EXISTS read_only there") : QString());
+}
+
 /// Ends the durability policy of a cluster that is about to be forgotten as a whole. Returns what to restore then, or a warning if a policy stays in effect.
 static QString endPolicyOf(const HttpPorts &ports, const ClusterPtr &cluster, const ServerPtr &server, bool isWhole)
 {
@@ -173,10 +187,11 @@ static void forgetCluster(const HandlerParts &parts, const ApiRequest &request, 
     const auto found = parts.clusters.byHint(request.value("clusterHint"));
     if (!found)
         return responder.answer(errorReply(found.error()));
+    const QString advice = adviceOnReadOnly((*found)->master(), parts.ports.policy);
     answerFrom<HttpReply>(
         parts, responder,
-        [&ports = parts.ports, cluster = *found, by = decider(request)]() -> Result<HttpReply> {
-            const QString warning = endPolicyOf(ports, cluster, cluster->master(), true);
+        [&ports = parts.ports, cluster = *found, by = decider(request), advice]() -> Result<HttpReply> {
+            const QString warning = (advice + u' ' + endPolicyOf(ports, cluster, cluster->master(), true)).trimmed();
             BATON_TRY(servers, ports.marking.forgetCluster(by, cluster->name));
             return warned(okReply(QStringLiteral("Cluster forgotten: %1, %2 servers").arg(cluster->name).arg(servers)),
                           warning);

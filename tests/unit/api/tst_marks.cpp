@@ -281,6 +281,22 @@ private Q_SLOTS:
         QCOMPARE(fixture.store.decided.last(), QStringLiteral("forget-cluster orchestrator"));
     }
 
+    void forgettingAClusterSaysWhatKeepsItsMasterReadOnly()
+    {
+        for (const bool madeWritable : {false, true}) {
+            ServiceFixture fixture(
+                {}, [madeWritable](ServiceFixture &f) { f.policy.recoverNonWriteableMaster = madeWritable; });
+            for (const ServerPtr &server : fixture.fleet.snapshot->servers)
+                fixture.store.know(server);
+            QCOMPARE(
+                fixture.get("/api/forget-cluster/main")
+                    .field("Warning")
+                    .contains(
+                        "no longer makes db1:3301 writable after a restart. Remove read_only and super_read_only from its my.cnf"),
+                madeWritable);
+        }
+    }
+
     /// Under ReadOnly every change is refused, tags included, which upstream forgot; questions are answered.
     void refusesWritesToReaders()
     {
