@@ -78,8 +78,9 @@ class RelayLogSaved(Lossless):
         db3, path = self.sb.node("n3"), self.search_path()
         self.add_program(self.client, f'exec {shutil.which(self.client, path=path)} --no-defaults -u root -S {db3.socket} "$@"')
         script = blocks_of(self.page, "sh")[number].replace("~/", f"{self.sb.folder}/").replace("/var/lib/mysql", str(db3.data))
-        subprocess.run(["bash", "-eo", "pipefail", "-c", script], env={"PATH": f"{self.programs}:{path}"}, check=True,
-                       timeout=process.HANG_LIMIT)
+        pasted = subprocess.run(["bash", "-e", "-c", script], env={"PATH": f"{self.programs}:{path}"}, check=False, text=True,
+                                capture_output=True, timeout=process.HANG_LIMIT)
+        self.assertEqual((pasted.returncode, pasted.stdout + pasted.stderr), (0, ""))
 
     def test_the_new_master_has_them(self):
         db1, db2, db3 = self.sb.nodes
@@ -99,6 +100,7 @@ class RelayLogSaved(Lossless):
         self.wait_finding("n1", lambda one: "was restarted" in one["evidence"]["gate"]["why"], "a refusal", process.HANG_LIMIT)
         self.assertFalse(servers.rows_of(db3), "the start has kept the relay log")
         self.run_block(self.block)
+        self.run_block(self.block)  # nothing is left to apply
         subprocess.run([self.programs / "baton", "failover", "shop", "--accept-loss", "--yes"], check=True, timeout=process.HANG_LIMIT,
                        stdout=subprocess.DEVNULL)
         master = next(node for node in (db2, db3) if servers.writeable(node))
