@@ -149,8 +149,8 @@ LastCommit recordedLastCommit(const Cluster &cluster, const Server &master, cons
     if (last.risk.text.isEmpty() && !last.discarded.isEmpty()) {
         last.risk = {
             u"relay-log-lost",
-            u"the last commits of %1 may have been only in the relay log of %2, which was restarted or repointed"_s.arg(
-                name, serverNames(last.discarded))};
+            u"the last commits of %1 may have been only in the relay log of %2, which has restarted, or whose replication was restarted or repointed"_s
+                .arg(name, serverNames(last.discarded))};
     } else if (last.risk.text.isEmpty() && !last.unreachable.isEmpty()
                && std::ranges::none_of(last.unreachable, isMember)) {
         last.risk = {

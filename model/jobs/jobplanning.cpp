@@ -187,7 +187,7 @@ Result<JobPlan> planJob(const FleetSnapshot &fleet, const JobOrder &order, const
     if (const InstanceKey master = cluster->master()->key(); order.exceptsMaster || order.except.contains(master)) {
         if (order.destination.isValid() || order.switchesBack)
             return Error{ErrorCode::InvalidArgument,
-                         u"without the master there is no switchover: leave out -d and -switch-back"_s};
+                         u"without the master there is no switchover: leave out --to (or -d) and --switch-back"_s};
         return withRestarts(fleet, *cluster, order, {master}, rules);
     }
     BATON_TRY(switchover,
@@ -203,7 +203,7 @@ Result<JobPlan> planJob(const FleetSnapshot &fleet, const JobOrder &order, const
     BATON_TRY(plan, withRestarts(fleet, *cluster, order, only, rules));
     if (!plan.servers.contains(switchover.successor))
         return cannotPlan(u"successor-left-out",
-                          u"the new master would be %1, which is left out; name another one with -d"_s,
+                          u"the new master would be %1, which is left out; name another one with --to (or -d)"_s,
                           {switchover.successor.toString()});
     if (!order.switchesBack)
         return plan;

@@ -285,7 +285,7 @@ Result<ChangeEnd> TopologyChanges::awaitEnd(const QString &uid, Duration longest
         std::this_thread::sleep_for(kPause);
     }
     return Error{ErrorCode::Conflict,
-                 QStringLiteral("this was asked for before and is still under way; ask again to hear how it ends"), 0};
+                 QStringLiteral("this change is still under way; repeat the request to get its result"), 0};
 }
 
 std::optional<ChangeEnd> TopologyChanges::earlierEnd(const ChangeRequest &request)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/changetext.h"
 
+#include "model/planning/changes/rebuilding.h"
 namespace baton {
 
 static QString describeLoss(qint64 known, const QString &whyUnknown)
@@ -31,7 +32,10 @@ QString describePlan(const Plan &plan, const QString &command, const QStringList
                                         : stage.title);
         for (const Step &step : stage.steps) {
             const QString target = step.target.isValid() ? step.target.toString() : step.hooks;
-            const QString other = step.other.isValid() ? QStringLiteral(" → %1").arg(step.other.toString()) : QString();
+            const bool isDonor = step.kind == StepKind::Clone || step.hooks == kRebuildHooks;
+            const QString other = step.other.isValid()
+                ? (isDonor ? QStringLiteral(" from ") : QStringLiteral(" → ")) + step.other.toString()
+                : QString();
             const QString action =
                 QStringLiteral("%1 %2%3").arg(stepTitle(toString(step.kind)), target, other).trimmed();
             lines << QStringLiteral("  %1. %2: %3").arg(QString::number(++number), action, step.why);

@@ -101,8 +101,9 @@ HttpReply endReply(const HandlerParts &parts, const ChangeEnd &end, Answer told)
 {
     if (end.outdated)
         return errorReply(end.status.error().message, 409, previewOf(parts, end.plan));
-    const QString repeated =
-        end.repeated ? QStringLiteral(" This was asked for before, and is not done again.") : QString();
+    const QString repeated = end.repeated
+        ? QStringLiteral(" The request arrived more than once; this is the result of the first.")
+        : QString();
     if (!end.status.ok()) {
         Error error = end.status.error();
         error.message += (end.repeated && !error.message.endsWith(u'.') ? QStringLiteral(".") : QString()) + repeated;

@@ -128,6 +128,8 @@ QJsonObject serverStatus(const QJsonValue &server, const QJsonArray &all, const 
     const QString name = nameOf(server[u"Key"]);
     const bool isUp = server[u"IsLastCheckValid"].toBool();
     const QJsonValue lag = server[u"ReplicationLagSeconds"];
+    // A server that receives nothing may report 0, however far behind it is.
+    const bool hasLag = isUp && lag[u"Valid"].toBool() && (lag[u"Int64"] != 0 || server[u"Slave_IO_Running"].toBool());
     const QString source = nameOf(server[u"MasterKey"]);
     const bool isAwaited = source == master || std::any_of(all.begin(), all.end(), [&source](const QJsonValue &one) {
                                return nameOf(one[u"Key"]) == source && one[u"SemiSyncMasterStatus"].toBool();
@@ -139,7 +141,7 @@ QJsonObject serverStatus(const QJsonValue &server, const QJsonArray &all, const 
                                                                       : u"off"_s;
     return {{u"server"_s, name},
             {u"role"_s, roleOf(server, master, detachedRole)},
-            {u"lagSeconds"_s, isUp && lag[u"Valid"].toBool() ? lag[u"Int64"] : QJsonValue()},
+            {u"lagSeconds"_s, hasLag ? lag[u"Int64"] : QJsonValue()},
             {u"semiSync"_s, isUp ? semiSync : QString()},
             {u"version"_s, server[u"Version"].toString().section(u'-', 0, 0)},
             {u"dataCenter"_s, server[u"DataCenter"]},

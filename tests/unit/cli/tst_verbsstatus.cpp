@@ -191,6 +191,21 @@ OK         blog     blog2:3306  2        Protected (lossless). blog1:3306 would 
         QCOMPARE(site.run(u"status"_s).out, QString(coloured).remove(QRegularExpression(u"\033.*?m"_s)));
     }
 
+    void aServerThatReceivesNothingHasNoLagOfZero()
+    {
+        Clusters site;
+        Clusters::One &db = site.add(u"db"_s);
+        db.servers.replica(u"db3"_s).threads(ThreadState::Stopped, ThreadState::Running).server().instance.lagSeconds =
+            0;
+        db.servers.replica(u"db4"_s).threads(ThreadState::Stopped, ThreadState::Running).server().instance.lagSeconds =
+            7;
+        site.serve();
+        const QStringList lines = site.run(u"status db"_s).out.split(u'\n');
+        QVERIFY(lines.filter(u"db1:3306  ").value(0).contains(u" 0 s "));
+        QVERIFY(lines.filter(u"db3:3306  ").value(0).simplified().contains(u"NOT REPLICATING - "));
+        QVERIFY(lines.filter(u"db4:3306  ").value(0).contains(u" 7 s "));
+    }
+
     void eachServerShowsWhatIsUnusualAboutIt()
     {
         Clusters site;
