@@ -17,6 +17,13 @@ constexpr Duration kMasterAgain = 60s;
 constexpr Duration kOtherAgain = 600s;
 constexpr Duration kTroubleAgain = 30s;
 
+/// Under a policy, a server that starts writable is a problem. SET PERSIST ends that without any sign that a probe could see.
+Duration untilNextTrial(Duration usual, bool startsWritable, const Instance &server, const Server &master)
+{
+    constexpr Duration kPersistAgain = 2s;
+    return startsWritable && canPersist(server.version) && durabilityOf(master) ? kPersistAgain : usual;
+}
+
 QString textOf(const InstanceKey &server, const ServerTrial &trial)
 {
     QStringList parts;
@@ -123,7 +130,8 @@ void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &repli
             return {kTroubleAgain, textOf(key, *trial)};
         if (mayBeBlocked(replica->instance))
             return {kTroubleAgain};
-        return {isSuccessor || isWritableAtStart ? kSuccessorAgain : kOtherAgain};
+        return {untilNextTrial(isSuccessor || isWritableAtStart ? kSuccessorAgain : kOtherAgain, isWritableAtStart,
+                               instance, *cluster->master())};
     });
 }
 
@@ -137,7 +145,7 @@ void FailoverTrials::tryMaster(const Server &master)
         ServerTrial trial = trialOfMaster(*session, master.instance.version);
         trial.startsWritable = settleStart(*session, master, trial.startsWritable);
         note(master.key(), trial);
-        return {kMasterAgain};
+        return {untilNextTrial(kMasterAgain, trial.startsWritable, master.instance, master)};
     });
 }
 

@@ -6,6 +6,11 @@ using namespace Qt::StringLiterals;
 
 namespace baton {
 
+bool canPersist(const ServerVersion &version)
+{
+    return !version.isMariaDb() && version.isAtLeast(8, 0);
+}
+
 namespace {
 
 /// Empty without a row, or after an error.
@@ -15,11 +20,6 @@ QString firstValue(Session &session, const QString &query)
     return answer.sets.isEmpty() || answer.sets.first().isEmpty()
         ? QString()
         : answer.sets.first().at(0, 0).value_or(QString()).toUpper();
-}
-
-bool canPersist(const ServerVersion &version)
-{
-    return !version.isMariaDb() && version.isAtLeast(8, 0);
 }
 
 std::optional<bool> persistedReadOnly(Session &session)

@@ -6,6 +6,9 @@
 
 namespace baton {
 
+/// Whether the server has SET PERSIST.
+bool canPersist(const ServerVersion &version);
+
 /// For a writable server: whether it is known to be so after a restart, too. Once read_only was set at run time, servers do not tell
 /// what their files say; MySQL 5 never does.
 bool startsWritable(Session &session, const ServerVersion &version);

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/serverrecord.h"
 #include "server/background/checks/failovertrials.h"
 #include "server/core/mailbox.h"
 #include "server/steps/checks/servertrial.h"
 #include "tests/support/fleetbuilder.h"
+#include "tests/support/handclock.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"
 
@@ -76,6 +78,31 @@ private Q_SLOTS:
         QVERIFY(!notedFor(true, u"DYNAMIC"_s, u"1"_s));
     }
 
+    void aPersistedReadOnlyIsNoticedBeforeAnAlertCouldFire()
+    {
+        std::atomic<bool> isPersisted = false, startsWritable = false;
+        Server master = ServerBuilder(u"m"_s, 1).server();
+        master.marks.record = SharedRecord(ServerRecord{DurabilityRecord{DurabilityPolicy::Lossless}});
+        const auto connect = [&isPersisted](const InstanceKey &) -> std::unique_ptr<Session> {
+            auto session = std::make_unique<ScriptedSession>();
+            session->then({ResultSet()})
+                .then({oneRow({{u"source"_s, u"COMPILED"_s}})})
+                .then({oneRow({{u"value"_s, isPersisted ? u"1"_s : QString()}})});
+            return session;
+        };
+        HandClock clock;
+        FailoverTrials trials(clock, connect, {},
+                              [&](const InstanceKey &, bool ServerPast::*, bool value) { startsWritable = value; });
+        trials.tryMaster(master);
+        VirtualTime::pass(1s);
+        QVERIFY(startsWritable);
+        master.observation.past.startsWritable = isPersisted = true;
+        clock.pass(3s);
+        trials.tryMaster(master);
+        VirtualTime::pass(1s);
+        QVERIFY(!startsWritable);
+    }
+
     void accountsThatReplicasLogInWithMustExist()
     {
         const QStringList accounts{u"repl"_s, u"other"_s};
@@ -86,5 +113,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstFailoverTrials)
+BATON_TEST_IN_VIRTUAL_TIME(TstFailoverTrials)
 #include "tst_failovertrials.moc"
