@@ -175,6 +175,7 @@ baton_add_library(baton_model
 baton_joined(baton_assessment assessment
   SOURCES
     assessment/afterplan.cpp
+    assessment/alertrules.cpp
     assessment/assess.cpp
     assessment/assessment.cpp
     assessment/blockerrules.cpp
@@ -186,6 +187,7 @@ baton_joined(baton_assessment assessment
     assessment/preview.cpp
     assessment/replicationtrouble.cpp
     assessment/serverrules.cpp
+    assessment/wantedalerts.cpp
     assessment/wording.cpp)
 baton_joined(baton_drains drains
   SOURCES

@@ -49,10 +49,11 @@ static bool isMasterWithoutWorkingReplica(const Cluster &cluster)
 }
 
 /// Any one of the missing replicas would end the consequences. They are listed once, at the first.
-static QList<ClusterProblem> withCausesLinked(const Cluster &cluster, rules::Found found)
+static QList<ClusterProblem> withCausesLinked(const Cluster &cluster, rules::Found &found)
 {
     if (!found.missingReplicas.isEmpty() && isMasterWithoutWorkingReplica(cluster)) {
         for (const ClusterProblem &effect : std::exchange(found.withoutReplicas, {})) {
+            found.effects << effect;
             found.missingReplicas.first().consequences << effect.what << effect.consequences;
             for (ClusterProblem &cause : found.missingReplicas)
                 cause.severity = std::min(cause.severity, effect.severity);
@@ -102,29 +103,71 @@ static QList<ClusterProblem> recordedProblems(const Cluster &cluster, const Open
     return problems;
 }
 
-static QList<ClusterProblem> unsortedProblems(const Explanation &told, const Result<OpenItems> &history)
+static QList<ClusterProblem> routeProblems(const Explanation &told)
 {
-    if (!told.server)
-        return {{ClusterState::Failed, {u"no-master"}}};
+    QList<ClusterProblem> problems;
+    for (const QString &route : told.wrongRoutes)
+        problems.append({ClusterState::Warning, {u"wrong-route", {route}}, {}, {u"fix-and-wait"}});
+    return problems;
+}
+
+static void addOrdinaryProblems(const Explanation &told, const Result<OpenItems> &history, Assessment &assessment)
+{
     const OpenItems known = history.valueOr({});
-    if (const std::optional<ClusterProblem> doubt = rules::masterInDoubt(*told.cluster))
-        return QList{*doubt} + recordedProblems(*told.cluster, known);
-    if (const std::optional<ClusterProblem> unfinished = rules::unfinishedPromotion(told))
-        return QList{*unfinished} + recordedProblems(*told.cluster, known);
-    if (const std::optional<ClusterProblem> lone = rules::loneServerProblem(told))
-        return {*lone};
     rules::Found found;
     rules::addFindings(told, found);
     rules::addBlockers(told, known, found);
     rules::addMembers(told, found);
     rules::addStrays(told, found);
-    QList<ClusterProblem> problems = recordedProblems(*told.cluster, known);
-    for (const QString &route : told.wrongRoutes)
-        problems.append({ClusterState::Warning, {u"wrong-route", {route}}, {}, {u"fix-and-wait"}});
-    problems << withCausesLinked(*told.cluster, found) << told.drainProblems;
+    assessment.problems << recordedProblems(*told.cluster, known) << routeProblems(told)
+                        << withCausesLinked(*told.cluster, found) << told.drainProblems;
+    assessment.effects << found.effects;
     if (!history.ok() && !found.namesBackend)
-        problems.append({ClusterState::Warning, {u"record-unreadable", {history.error().message}}});
+        assessment.problems.append({ClusterState::Warning, {u"record-unreadable", {history.error().message}}});
+}
+
+/// While the master is in doubt, the other problems still need alerts, but their advice is not safe.
+static QList<ClusterProblem> problemsBehindDoubt(const Explanation &told, const Result<OpenItems> &history)
+{
+    Assessment ordinary;
+    addOrdinaryProblems(told, history, ordinary);
+    QList<ClusterProblem> problems = ordinary.problems + ordinary.effects;
+    for (ClusterProblem &one : problems)
+        one = {.severity = one.severity, .what = one.what, .servers = one.servers, .isTolerated = one.isTolerated};
     return problems;
+}
+
+static void addUnsortedProblems(const Explanation &told, const Result<OpenItems> &history, Assessment &assessment)
+{
+    if (!told.server) {
+        assessment.problems = {{ClusterState::Failed, {u"no-master"}}};
+    } else if (const std::optional<ClusterProblem> doubt = rules::masterInDoubt(*told.cluster)) {
+        assessment.problems << *doubt << recordedProblems(*told.cluster, history.valueOr({}));
+        assessment.effects = problemsBehindDoubt(told, history);
+    } else if (const std::optional<ClusterProblem> unfinished = rules::unfinishedPromotion(told)) {
+        assessment.problems << *unfinished << recordedProblems(*told.cluster, history.valueOr({}));
+        assessment.effects = routeProblems(told) + told.drainProblems;
+    } else if (const std::optional<ClusterProblem> lone = rules::loneServerProblem(told)) {
+        assessment.problems << *lone;
+        assessment.effects = routeProblems(told) + told.drainProblems;
+    } else {
+        addOrdinaryProblems(told, history, assessment);
+    }
+}
+
+/// A server that does not work can be without a problem of its own, as while its source is down. And the protection of a master that is
+/// down is not judged.
+static QSet<InstanceKey> serversThatDoNotWork(const Explanation &told)
+{
+    QSet<InstanceKey> keys;
+    for (const ServerPtr &server : told.cluster->servers) {
+        const bool mustReplicate = server != told.cluster->master() && server->instance.isReplica();
+        if (!server->observation.valid() || (mustReplicate && !server->instance.isReplicating()))
+            keys << server->key();
+    }
+    for (const Explanation::Stray &stray : told.oldMasters + told.lostReplicas)
+        keys << stray.server->key();
+    return keys;
 }
 
 /// Some remedies for a master that is not proven dead end in a failover that can lose rows.
@@ -163,7 +206,11 @@ static void dropRefusedCommands(const Explanation &told, ClusterProblem &problem
 
 Assessment assess(const Explanation &told, const Result<OpenItems> &history)
 {
-    Assessment assessment{unsortedProblems(told, history), told.cluster->name, told.cluster->alias};
+    Assessment assessment{{}, told.cluster->name, told.cluster->alias};
+    if (const ServerPtr master = told.cluster->master())
+        assessment.master = master->key();
+    assessment.hidden = serversThatDoNotWork(told);
+    addUnsortedProblems(told, history, assessment);
     for (const Explanation::Stray &old : told.oldMasters)
         assessment.detached.append({old.server->key(), u"old-master"});
     for (const Explanation::Stray &one : told.lostReplicas)
@@ -176,6 +223,8 @@ Assessment assess(const Explanation &told, const Result<OpenItems> &history)
         addPriceOfRemedy(told, problem);
         dropRefusedCommands(told, problem);
     }
+    for (ClusterProblem &effect : assessment.effects)
+        dropRefusedCommands(told, effect);
     std::ranges::stable_sort(assessment.problems, {}, &ClusterProblem::severity);
     // To a node without a quorum, a cut link looks like the loss of the other nodes.
     if (told.lacksQuorum && !assessment.problems.isEmpty() && told.server && !told.server->instance.belongsToGroup())

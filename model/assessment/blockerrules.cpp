@@ -173,7 +173,7 @@ void addProtection(const Explanation &told, const InstanceKey &master, Found &fo
     const bool hasOwnProblem = isSplit
         ? std::ranges::any_of(told.oldMasters, isWritable) || std::ranges::any_of(found.independent, namesSplit)
         : protection.reason == u"skipped" && told.ofCluster;
-    if (hasOwnProblem || protection.state == ProtectionState::Protected || !(protection.isWanted() || isSplit))
+    if (protection.state == ProtectionState::Protected || !(protection.isWanted() || isSplit))
         return;
     ClusterProblem problem{isSplit ? ClusterState::Failed : ClusterState::Warning,
                            {u"not-protected", {stateText(protection), protection.why, protection.reason}},
@@ -191,7 +191,7 @@ void addProtection(const Explanation &told, const InstanceKey &master, Found &fo
         || protection.reason == u"replica-unreachable";
     if (needsReplica)
         problem.action = orUndrain(*told.cluster, problem.action);
-    (needsReplica ? found.withoutReplicas : found.independent) << problem;
+    (hasOwnProblem ? found.effects : needsReplica ? found.withoutReplicas : found.independent) << problem;
 }
 
 void addSharedPlaces(const Cluster &cluster, const Server &master, Found &found)
@@ -221,7 +221,9 @@ void addForecast(const Blocked &failover, const Readiness &readiness, const QLis
         const bool lacksCandidate = origin && origin->rule == u"no-candidate";
         if (reported.contains(blocker.gate) || (lacksCandidate && readiness.protection.blocksFailover))
             continue;
-        (lacksCandidate ? found.withoutReplicas : found.independent) << blockerProblem(failover, closedGate(blocker));
+        ClusterProblem problem = blockerProblem(failover, closedGate(blocker));
+        problem.isTolerated = !readiness.protection.isWanted();
+        (lacksCandidate ? found.withoutReplicas : found.independent) << problem;
     }
 }
 

@@ -91,13 +91,14 @@ ClusterProblem findingProblem(const Cluster &cluster, const FindingView &view)
     const InstanceKey &key = finding.key(), &other = finding.facts.otherMaster;
     ClusterProblem problem{
         severityOf(finding), {u"analysis", {key.toString(), finding.description, toString(finding.code)}}, {key}};
+    problem.isTolerated = finding.replicasDowntimed || finding.onlyTold;
     if (finding.code == AnalysisCode::NoWriteableMasterStructureWarning && !finding.facts.nobodyWrites)
         problem.what = {u"master-read-only", {key.toString()}};
     if (view.gate.gate == Gate::NotActionable)
         problem.action = remedyAction(view.gate.remedy, view.gate.remedySaid);
     if (finding.code == AnalysisCode::LockedSemiSyncMaster)
         problem.action = orUndrain(cluster, problem.action);
-    if (finding.code == AnalysisCode::DeadMasterWithoutReplicas && problem.action.code.isEmpty())
+    if (!finding.facts.lastCheckValid && !finding.actionable && problem.action.code.isEmpty())
         problem.action = {u"start-server", {key.toString()}};
     if (finding.code == AnalysisCode::WriteableReplica && finding.facts.writtenSince.isEmpty()
         && finding.facts.countReplicas == 0) {
@@ -114,6 +115,7 @@ ClusterProblem findingProblem(const Cluster &cluster, const FindingView &view)
                 {u"deletes-data"}};
     if (finding.code == AnalysisCode::TwoWriteableMasters && other.isValid()) {
         problem.what.code = u"split-brain";
+        problem.isTolerated = false;
         problem.servers << other;
         // Only a person knows which of the two the applications use.
         problem.action = {u"choose-master",

@@ -13,6 +13,7 @@ struct Found {
     QList<ClusterProblem> independent;
     QList<ClusterProblem> missingReplicas; ///< servers that should replicate from the master, and do not
     QList<ClusterProblem> withoutReplicas; ///< what follows if none does
+    QList<ClusterProblem> effects;         ///< see Assessment::effects
     bool namesBackend = false;             ///< one of them says that the backend is unavailable
 };
 

@@ -74,15 +74,18 @@ std::optional<ClusterProblem> replicationProblem(const Cluster &cluster, const S
             replica, replica.observation.contact == Contact::Alive ? QStringView(u"cannot-probe") : u"replica-down", {},
             actionForDownReplica(cluster, replica, source));
     const bool hasSqlError = link.sqlThread == ThreadState::Stopped && !link.lastSqlError.isEmpty();
-    if (!replica.observation.valid() || threadRepairOf(replica)
-        || (source && !source->observation.valid() && !hasSqlError))
+    // The problem of a source that is down stands for its replicas, unless a downtime has taken that off the list.
+    const bool isAtSource =
+        source && !source->observation.valid() && (source == cluster.master() || !hasOwnDowntime(source->marks));
+    if (!replica.observation.valid() || threadRepairOf(replica) || (isAtSource && !hasSqlError))
         return std::nullopt;
     const QString trouble = replicationTrouble(replica);
     if (trouble.isEmpty())
         return replica.instance.isReplicating() ? std::nullopt : std::optional(warningAbout(replica, u"connecting"));
     ClusterProblem problem = warningAbout(replica, u"not-replicating", {trouble});
     if (source && !source->observation.valid()) // START REPLICA can delete a relay log that is the only copy now
-        return warningAbout(replica, u"sql-error", {trouble}, startAction(*source));
+        return warningAbout(replica, hasSqlError ? QStringView(u"sql-error") : u"not-replicating", {trouble},
+                            startAction(*source));
     if (link.ioThread == ThreadState::Stopped && (lacksLogs(link) || (source && needsPurgedLogs(replica, *source)))) {
         problem.action = {u"find-binlogs"};
         return withRebuild(problem);
@@ -317,7 +320,8 @@ std::optional<ClusterProblem> loneServerProblem(const Explanation &told)
     if (server.instance.replication.master.isDetached() && isDetachedByHand(server)
         && told.cluster->formerNames.isEmpty() && told.cluster->alias == told.cluster->name)
         return lostReplicaProblem(told, {told.server});
-    if (!server.observation.valid() || server.instance.isReplica() || !told.oldMasters.isEmpty())
+    if (!server.observation.valid() || server.instance.isReplica() || !told.oldMasters.isEmpty()
+        || !told.lostReplicas.isEmpty())
         return std::nullopt;
     ClusterProblem problem =
         warningAbout(server, u"alone-read-only", {}, {u"rejoin-somewhere", {shellWord(server.key().toString())}});

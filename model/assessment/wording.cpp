@@ -99,6 +99,9 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"rebuild-running", u"%1 is being rebuilt."},
     {u"change-running", u"A change is running: %1"},
     {u"plan-overdue", u"This plan has still not ended: %1"},
+    // Of Baton itself
+    {u"brake-engaged", u"No automatic recovery starts: %1"},
+    {u"node-down", u"The Baton node %1 is down, or cut off. Failovers need a majority of the nodes."},
     // Only in previews
     {u"two-writers", u"More than one server is writable: %1."},
     {u"leaves-cluster", u"%1 does not replicate in this cluster."},

@@ -82,13 +82,22 @@ QString previewText(const DrainStatus &preview)
     return lines.join(u'\n');
 }
 
-/// A drain is a good time for a rebuild, so that needs nobody.
-bool waitsOnlyForRebuilds(const DrainStatus &status)
+/// Its last argument tells a drain that somebody relies on, or that has stopped, from one whose owner is still waiting for it.
+std::optional<ClusterProblem> unfinishedDrainProblem(const DrainStatus &status, const DrainedCluster &cluster)
 {
-    QList<DrainedCluster> left = status.clusters;
-    left.removeIf([](const DrainedCluster &one) { return one.state == DrainState::Done; });
-    return status.why.code.isEmpty() && !left.isEmpty()
-        && std::ranges::all_of(left, namesRebuild, &DrainedCluster::why);
+    const Drain &drain = status.drain;
+    const bool isBlocked = cluster.state == DrainState::Blocked;
+    const Wording &why = isBlocked || status.why.code.isEmpty() ? cluster.why : status.why;
+    // A drain is a good time for a rebuild, so that needs nobody.
+    const bool isUnsafe = drain.isInForce() && drain.wasSafe && status.state != DrainState::Done && !why.code.isEmpty()
+        && !namesRebuild(why);
+    if (!isBlocked && !isUnsafe && (status.state != DrainState::Blocked || status.why.code.isEmpty()))
+        return std::nullopt;
+    const QString kind = isUnsafe ? u"unsafe"_s : drain.stop.isEmpty() ? u"blocked"_s : u"stopped"_s;
+    return ClusterProblem{ClusterState::Warning,
+                          drain.isInForce() ? Wording{u"drain-not-safe", {drain.selection.name, kind}}
+                                            : Wording{u"undrain-blocked", {drain.selection.name}},
+                          cluster.servers, why};
 }
 
 } // namespace
@@ -158,42 +167,18 @@ QHash<QString, QList<ClusterProblem>> drainProblems(const QList<DrainStatus> &dr
     QHash<QString, QList<ClusterProblem>> problems;
     for (const DrainStatus &status : drains) {
         const Drain &drain = status.drain;
-        const QString name = drain.selection.name, arguments = shellArguments(drain);
-        for (const DrainedCluster &cluster : drain.ended == Wall{} ? status.clusters : QList<DrainedCluster>()) {
-            const bool isBlocked = cluster.state == DrainState::Blocked;
-            if (isBlocked || (status.state == DrainState::Blocked && !status.why.code.isEmpty()))
-                problems[cluster.name].append({ClusterState::Warning,
-                                               {drain.isInForce() ? u"drain-not-safe" : u"undrain-blocked", {name}},
-                                               cluster.servers,
-                                               isBlocked ? cluster.why : status.why});
+        const QList<DrainedCluster> clusters = status.clusters.isEmpty() ? QList{DrainedCluster{}} : status.clusters;
+        for (const DrainedCluster &cluster : drain.ended == Wall{} ? clusters : QList<DrainedCluster>()) {
+            if (const std::optional<ClusterProblem> problem = unfinishedDrainProblem(status, cluster))
+                problems[cluster.name] << *problem;
             if (drain.isOverdue(now))
                 problems[cluster.name].append({ClusterState::Warning,
-                                               {u"drain-overdue", {name, toHumanText(drain.expected)}},
+                                               {u"drain-overdue", {drain.selection.name, toHumanText(drain.expected)}},
                                                cluster.servers,
-                                               {u"end-or-extend-drain", {arguments}}});
+                                               {u"end-or-extend-drain", {shellArguments(drain)}}});
         }
     }
     return problems;
-}
-
-QList<DrainTrouble> drainTroubles(const QList<DrainStatus> &drains, Wall now)
-{
-    QList<DrainTrouble> unsafe, stopped, overdue;
-    for (const DrainStatus &status : drains) {
-        const Drain &drain = status.drain;
-        const QString title = titleOf(drain.selection), why = reasonLines(status).join(u' ');
-        if (!drain.isInForce())
-            continue;
-        if (drain.wasSafe && status.state != DrainState::Done && !waitsOnlyForRebuilds(status))
-            unsafe.append({u"unsafe"_s, u"It is no longer safe to switch off %1. %2"_s.arg(title, why)});
-        else if (!drain.stop.isEmpty())
-            stopped.append({u"stopped"_s, u"It is not safe to switch off %1. %2"_s.arg(title, why)});
-        else if (drain.isOverdue(now))
-            overdue.append({u"overdue"_s,
-                            toText(Wording{u"drain-overdue", {title, toHumanText(drain.expected)}}) + u' '
-                                + toText(Wording{u"end-or-extend-drain", {shellArguments(drain)}})});
-    }
-    return unsafe + stopped + overdue;
 }
 
 } // namespace baton

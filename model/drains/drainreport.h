@@ -18,15 +18,7 @@ QJsonObject toJson(const DrainStatus &status, Wall now);
 /// The same for what previewDrain() has returned. `lackingConsent`: see clustersLackingConsent().
 QJsonObject drainPreviewJson(const DrainStatus &preview, const QStringList &lackingConsent);
 
-/// For the assessment, by the cluster's name.
+/// For the assessment, by the cluster's name. That is empty for a drain without servers, such as of a host that has only a Baton node.
 QHash<QString, QList<ClusterProblem>> drainProblems(const QList<DrainStatus> &drains, Wall now);
-
-/// Why a drain needs a person who may not be watching it.
-struct DrainTrouble {
-    QString reason; ///< `unsafe`, `stopped` or `overdue`
-    QString text;
-};
-/// The gravest first.
-QList<DrainTrouble> drainTroubles(const QList<DrainStatus> &drains, Wall now);
 
 } // namespace baton

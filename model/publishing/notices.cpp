@@ -90,24 +90,6 @@ QList<Notice> ServerNotices::look(const FleetSnapshot &fleet, qint64 mostLag, Mo
     return notices;
 }
 
-QList<Notice> ServerNotices::lostReplicas(const FleetSnapshot &fleet, Wall wall, const ToldServers &told) const
-{
-    QList<Notice> notices;
-    const auto serves = [](const ToldServer &server) { return server.reads == ToldServer::Reads::Serves; };
-    if (std::all_of(told.cbegin(), told.cend(), serves))
-        return notices;
-    for (const Family &family : familiesOf(fleet)) {
-        for (const ServerPtr &server : family.servers) {
-            if (serves(told.value(server->key())))
-                continue;
-            QJsonObject data = aboutServer(*family.cluster, *server);
-            data.insert(u"reason", m_conditions.value(server->key()).trouble);
-            notices << Notice{u"replica.lost"_s, wall, data};
-        }
-    }
-    return notices;
-}
-
 /// Returns come first, so that a receiver that acts in order always has a reader.
 QList<Notice> ServerNotices::lookAtReplicas(const Family &family, Mono now, Wall wall, ToldServers &told) const
 {

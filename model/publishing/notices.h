@@ -42,8 +42,6 @@ public:
 
     /// To be called about once a second. Changes `told` by what it returns. `mostLag`: ReasonableReplicationLagSeconds.
     QList<Notice> look(const FleetSnapshot &fleet, qint64 mostLag, Mono now, Wall wall, ToldServers &told);
-    /// A `replica.lost` for each server that is still lost after the last look(). Its `reason` is empty while it seems well again.
-    QList<Notice> lostReplicas(const FleetSnapshot &fleet, Wall wall, const ToldServers &told) const;
 
 private:
     struct Condition {

@@ -26,9 +26,9 @@ const QMap<QString, WebhookFormat> &webhookFormats()
 
 QStringList eventTypesOf(WebhookFormat format)
 {
-    QStringList types{u"alert.problem"_s,    u"alert.recovery"_s, u"alert.replica"_s,
-                      u"alert.quorum"_s,     u"alert.brake"_s,    u"alert.backend"_s,
-                      u"alert.durability"_s, u"alert.route"_s,    u"alert.drain"_s};
+    QStringList types{u"alert.problem"_s, u"alert.recovery"_s,  u"alert.replica"_s,    u"alert.quorum"_s,
+                      u"alert.brake"_s,   u"alert.backend"_s,   u"alert.durability"_s, u"alert.route"_s,
+                      u"alert.drain"_s,   u"alert.operation"_s, u"alert.node"_s};
     if (!isPager(format))
         types +=
             {u"failure.detected"_s, u"recovery.begun"_s, u"recovery.ended"_s, u"switch.begun"_s,      u"switch.ended"_s,
@@ -46,7 +46,8 @@ QStringList defaultEventsOf(WebhookFormat format)
     // alert.recovery would repeat the text of recovery.ended.
     return {u"recovery.ended"_s,     u"switch.ended"_s,     u"alert.problem"_s, u"alert.replica"_s,
             u"alert.quorum"_s,       u"alert.brake"_s,      u"alert.backend"_s, u"job.*"_s,
-            u"transactions.saved"_s, u"alert.durability"_s, u"alert.route"_s,   u"alert.drain"_s};
+            u"transactions.saved"_s, u"alert.durability"_s, u"alert.route"_s,   u"alert.drain"_s,
+            u"alert.operation"_s,    u"alert.node"_s};
 }
 
 bool matchesWildcards(const QStringList &patterns, const QString &text)

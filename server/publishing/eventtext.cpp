@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/publishing/eventtext.h"
 
+#include "model/text/quotedtext.h"
 #include "model/topology/instancekey.h"
 
 #include <QRegularExpression>
@@ -45,22 +46,6 @@ QString troubleText(const QJsonObject &data)
     const QString replicas = listText(data[u"lostReplicas"], u", "), errors = listText(data[u"errors"], u"; ");
     return (replicas.isEmpty() ? QString() : u" Lost replicas: %1."_s.arg(replicas))
         + (errors.isEmpty() ? QString() : u" Errors: %1."_s.arg(errors));
-}
-
-QString recoveryEndText(const QJsonObject &data)
-{
-    const QString server = data[u"server"].toString(), code = data[u"code"].toString();
-    const QString successor = data[u"successor"].toString(), trouble = troubleText(data);
-    if (!data[u"successful"].toBool())
-        return u"The recovery from %1 on %2 failed.%3 Check the cluster now: explain -i %2"_s.arg(code, server,
-                                                                                                  trouble);
-    if (successor.isEmpty() || successor == server)
-        return u"Recovered from %1 on %2.%3 Look for the cause on that server."_s.arg(code, server, trouble);
-    if (code.contains(u"Intermediate") || code.contains(u"GroupMember"))
-        return u"%1 on %2: its replicas were repointed to %3.%4 Repair %2, and acknowledge the recovery."_s.arg(
-            code, server, successor, trouble);
-    return u"Failover from %1 to %2 (%3).%4%5 Acknowledge the recovery, repair the old master, then: rejoin -i %1"_s
-        .arg(server, successor, code, lossText(data), trouble);
 }
 
 QString switchoverEndText(const QJsonObject &data)
@@ -111,13 +96,33 @@ QString jobEventText(const QJsonObject &data)
 
 } // namespace
 
+QString recoveryEndText(const QJsonObject &data)
+{
+    const QString server = data[u"server"].toString(), code = data[u"code"].toString();
+    const QString successor = data[u"successor"].toString(), trouble = troubleText(data);
+    if (!data[u"successful"].toBool())
+        return u"The recovery from %1 on %2 failed.%3 Check the cluster now."_s.arg(code, server, trouble);
+    if (successor.isEmpty() || successor == server)
+        return u"Recovered from %1 on %2.%3 Look for the cause on that server."_s.arg(code, server, trouble);
+    if (code.contains(u"Intermediate") || code.contains(u"GroupMember"))
+        return u"%1 on %2: its replicas were repointed to %3.%4 Repair %2, and acknowledge the recovery."_s.arg(
+            code, server, successor, trouble);
+    return u"Failover from %1 to %2 (%3).%4%5 Repair the old master, and acknowledge the recovery."_s.arg(
+        server, successor, code, lossText(data), trouble);
+}
+
+QString explainCommand(const QJsonObject &data)
+{
+    return u"baton explain "_s + shellWord(data[u"cluster"].toString(data[u"server"].toString()));
+}
+
 QString eventText(const QString &type, const QJsonObject &data)
 {
     const QString server = data[u"server"].toString(), code = data[u"code"].toString();
     if (type.startsWith(u"alert."))
         return data[u"status"] == u"firing"_s ? data[u"summary"].toString() : alertEndText(data);
     if (type == u"recovery.ended")
-        return recoveryEndText(data);
+        return recoveryEndText(data) + u" Run: "_s + explainCommand(data);
     if (type == u"switch.ended")
         return switchoverEndText(data);
     if (type.startsWith(u"job."))
@@ -155,7 +160,7 @@ QString eventPath(const QJsonObject &data)
 
 static QString problemRunbook(const QString &code)
 {
-    if (code == u"TwoWriteableMasters" || code == u"WriteableReplica")
+    if (code == u"TwoWriteableMasters" || code == u"WriteableReplica" || code == u"MasterInDoubt")
         return u"split-brain.md"_s;
     if (code.contains(u"SemiSync") || code == u"UnwritableMaster" || code.startsWith(u"NoWriteable"))
         return code.contains(u"TooMany") ? u"not-protected.md"_s : u"commits-hang.md"_s;
@@ -172,6 +177,7 @@ QString runbookOf(const QString &type, const QJsonObject &data)
         {u"alert.recovery"_s, u"after-a-failover.md"_s},
         {u"alert.durability"_s, u"not-protected.md"_s},
         {u"alert.route"_s, u"wrong-route.md"_s},
+        {u"alert.operation"_s, u"unfinished-operation.md"_s},
         {u"alert.drain"_s, u"restart-the-master.md"_s},
         {u"alert.brake"_s, u"master-down.md"_s}};
     return u"/usr/share/doc/baton/manual/runbooks/%1"_s.arg(pages.value(type, u"baton-down.md"_s));

@@ -9,6 +9,11 @@ namespace baton {
 /// One line for a person about a webhook event: what happened, what was lost, and what to do. It does not name the cluster.
 QString eventText(const QString &type, const QJsonObject &data);
 
+/// That line for a `recovery.ended`, without the command at its end.
+QString recoveryEndText(const QJsonObject &data);
+/// The command that shows the problems of the event's cluster.
+QString explainCommand(const QJsonObject &data);
+
 /// The path of the web page's view for the event, percent-encoded.
 QString eventPath(const QJsonObject &data);
 

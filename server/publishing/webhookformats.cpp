@@ -3,6 +3,7 @@
 #include "server/publishing/webhookformats.h"
 
 #include "model/api/wholecommands.h"
+#include "model/assessment/alertrules.h"
 #include "server/publishing/eventtext.h"
 
 #include <QDateTime>
@@ -25,16 +26,19 @@ constexpr Duration kAlertLifetime = 5min;
 /// An event as a person reads it.
 struct Message {
     QJsonObject event, data;
-    QString line, link;
+    QString text, link;
+    QString ending; ///< an alert's command, which comes last so that it can be copied
 
     bool isFiring() const { return data[u"status"] == u"firing"_s; }
-    QString chatText() const { return (line + u' ' + link).trimmed(); }
-    /// The server, or for an alert about Baton its node. The brake, routes and drains belong to no node: the next leader may resolve them.
+    QString line() const { return text + ending; }
+    QString chatText() const { return (text + u' ' + link).trimmed() + ending; }
+    /// The server or cluster, or for an alert about Baton its node. Those about the fleet belong to no node: the next leader may resolve them.
     QString source() const
     {
-        const bool isOfFleet =
-            QStringList{u"alert.brake"_s, u"alert.route"_s, u"alert.drain"_s}.contains(event[u"type"].toString());
-        return isOfFleet ? u"fleet"_s : data[u"server"].toString(event[u"node"].toString());
+        const AlertKind *kind = alertKindOf(event[u"type"].toString());
+        if (kind && kind->scope == AlertKind::Scope::Fleet)
+            return u"fleet"_s;
+        return data[u"server"].toString(data[u"cluster"].toString(event[u"node"].toString()));
     }
 };
 
@@ -54,13 +58,18 @@ Message messageOf(const QJsonObject &event, const QString &pageUrl)
     const QJsonObject data = event[u"data"].toObject();
     const QString subject = data.contains(u"cluster") ? u"cluster "_s + data[u"cluster"].toString()
                                                       : u"node "_s + event[u"node"].toString();
-    const QString line = u"Baton, %1: %2"_s.arg(subject, withWholeCommands(eventText(event[u"type"].toString(), data)));
+    QString line = u"Baton, %1: %2"_s.arg(subject, withWholeCommands(eventText(event[u"type"].toString(), data)));
+    QString ending = u" Run: "_s + data[u"command"].toString();
+    if (!line.endsWith(ending) || ending.toUtf8().size() > kMostLineBytes / 4)
+        ending.clear();
+    line.chop(ending.size());
+    ending = ending.isEmpty() ? ending : u' ' + withoutMarkup(ending);
     const QString link = pageUrl + eventPath(data);
     const QString runbook = data.contains(u"runbook") && data[u"status"] == u"firing"_s
         ? u" (runbook: %1)"_s.arg(data[u"runbook"].toString())
         : QString();
-    return {event, data, cutToBytes(withoutMarkup(line), kMostLineBytes - runbook.size()) + runbook,
-            pageUrl.isEmpty() || link.size() > kMostLineBytes ? QString() : link};
+    return {event, data, cutToBytes(withoutMarkup(line), kMostLineBytes - (runbook + ending).toUtf8().size()) + runbook,
+            pageUrl.isEmpty() || link.size() > kMostLineBytes ? QString() : link, ending};
 }
 
 template<typename Unit>
@@ -88,7 +97,9 @@ WebhookRequest batonRequest(const WebhookSettings &webhook, const QJsonObject &e
 QJsonObject slackBody(const Message &message)
 {
     const QString link = message.link.isEmpty() ? QString() : u" <%1|Details>"_s.arg(message.link);
-    return {{u"text"_s, QString(message.line + link)}, {u"unfurl_links"_s, false}, {u"unfurl_media"_s, false}};
+    return {{u"text"_s, QString(message.text + link + message.ending)},
+            {u"unfurl_links"_s, false},
+            {u"unfurl_media"_s, false}};
 }
 
 QJsonObject pagerDutyBody(const Message &message, const QString &integrationKey)
@@ -99,7 +110,7 @@ QJsonObject pagerDutyBody(const Message &message, const QString &integrationKey)
                      {u"event_action"_s, message.isFiring() ? u"trigger"_s : u"resolve"_s}};
     if (!message.isFiring())
         return body;
-    QJsonObject payload{{u"summary"_s, message.line},
+    QJsonObject payload{{u"summary"_s, message.line()},
                         {u"source"_s, message.source()},
                         {u"severity"_s, message.data[u"severity"]},
                         {u"timestamp"_s, message.event[u"timestamp"]},
@@ -123,7 +134,7 @@ WebhookRequest alertmanagerRequest(QUrl url, const Message &message, Wall now)
     const QDateTime since = QDateTime::fromString(message.data[u"since"].toString(), Qt::ISODateWithMs);
     const Wall start = std::min(now, Wall(std::chrono::milliseconds(since.toMSecsSinceEpoch())));
     QJsonObject alert{{u"labels"_s, labels},
-                      {u"annotations"_s, QJsonObject{{u"summary"_s, message.line}}},
+                      {u"annotations"_s, QJsonObject{{u"summary"_s, message.line()}}},
                       {u"startsAt"_s, toIsoText(start)},
                       {u"endsAt"_s, toIsoText(message.isFiring() ? now + kAlertLifetime : now)}};
     if (!message.link.isEmpty())

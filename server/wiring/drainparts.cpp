@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/drains/drainreport.h"
 #include "server/recovery/failedhooks.h"
 #include "server/store/recoveries/recoveryquestions.h"
 #include "server/wiring/services.h"
@@ -139,5 +140,23 @@ DrainRunner::Parts Services::drainRunnerParts(const QString &nodeHost)
             }};
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
+
+QList<ClusterProblem> Services::ownProblems(const QString &nodeHost)
+{
+    const QList<DrainStatus> drains = drainBook.held();
+    QList<ClusterProblem> problems = drainProblems(drains, clock.wall()).value({});
+    const auto status = raft ? raft->status() : nullptr;
+    if (!status || status->answering.size() >= status->members.size())
+        return problems;
+    const BatonHosts baton = batonHostsOf(*this, nodeHost);
+    const QStringList drained = drainedNodeHosts(drains, baton);
+    for (const BatonHost &node : baton.nodes) {
+        if (!std::ranges::contains(status->answering, node.member, &Greeting::name)
+            && !drained.contains(node.names.first()))
+            problems.append(
+                {ClusterState::Warning, {u"node-down", {node.member}}, {}, {u"start-server", {node.member}}});
+    }
+    return problems;
+}
 
 } // namespace baton

@@ -259,14 +259,13 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , drainBook(drainBookParts(self.host))
     , drainRunner(drainRunnerParts(self.host))
     , notifier({clock, database, decisionLog, self.host, [this] { return watch.fleet(); },
-                [this] { return leadership.state().leads(clock.now()); }, [this] { return monitor.findings({}); },
+                [this] { return leadership.state().leads(clock.now()); }, [this] { return assessments.all(); },
                 [this] {
                     jobBook.follow(leadership.state().leads(clock.now())); // the task for the jobs may not have run yet
                     return jobBook.held();
                 },
                 [this] { return raftNodesIfAllRespond(leadership.state(), clock.now()); },
-                [this] { return readiness.all(); }, [this] { return assessments.all(); },
-                [this] { return drainBook.held(); }},
+                [this, host = self.host] { return ownProblems(host); }},
                settings.of(notifier, notifierOptions, &environment, &clock))
     , watched(
           watch, monitor, readiness, assessments, publisher,

@@ -192,6 +192,8 @@ private:
     JobRunner::Parts jobParts(const QString &nodeHost);
     DrainBook::Parts drainBookParts(const QString &nodeHost);
     DrainRunner::Parts drainRunnerParts(const QString &nodeHost);
+    /// The problems of Baton's own hosts, which belong to no cluster.
+    QList<ClusterProblem> ownProblems(const QString &nodeHost);
     QList<BackgroundTask> backgroundTasks();
     UnrecordedAlerts::NodeState nodeState() const;
     Duration followBackend(Wall theirs, Wall asked);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/publishing/notifier.h"
 
+#include "model/analysis/gate.h"
 #include "model/json/jsontext.h"
 #include "server/core/log.h"
 #include "server/store/recoveries/recoverytable.h"
@@ -85,6 +86,13 @@ QList<Notice> adoptAlerts(const Alerts &sent, Wall wall, Alerts &open)
         }
     }
     return notices;
+}
+
+QList<ClusterProblem> brakeProblems(const FailoverBrake &brake)
+{
+    if (!brake.isEngaged())
+        return {};
+    return {{ClusterState::NotReady, {u"brake-engaged", {brakedBy(brake, {}).why}}, {}, {u"check-network"}}};
 }
 
 } // namespace
@@ -199,24 +207,26 @@ Status Notifier::load()
     return Done{};
 }
 
-Result<Alerts> Notifier::currentAlerts(const FleetSnapshot &fleet, const QList<Notice> &notices, const Told &told) const
+/// `notices` are the other events of this round.
+Result<QList<Notice>> Notifier::updateAlerts(const FleetSnapshot &fleet, const QList<Notice> &notices, Alerts &open)
 {
-    Alerts current = problemAlerts(m_parts.findings(), fleet, told.alerts);
-    current.insert(
-        replicaAlerts(m_servers.lostReplicas(fleet, m_parts.clock.wall(), told.servers), fleet, told.alerts));
-    current.insert(durabilityAlerts(m_parts.readiness(), fleet, told.alerts));
     BATON_TRY(brake, PauseTable(m_parts.database).brake());
-    current.insert(brakeAlerts(brake));
-    const Alerts recoveries = recoveryAlerts(notices, told.alerts);
+    const QList<Assessment> assessments = m_parts.assessments()
+        << Assessment{m_parts.ownProblems() + brakeProblems(brake)};
+    WantedAlerts wanted = wantedAlerts(assessments, fleet, open);
+    const Alerts recoveries = recoveryAlerts(notices, open);
     for (const auto &[key, data] : recoveries.asKeyValueRange()) {
         RecoveryFilter filter;
         filter.uid = data[u"uid"].toString();
         filter.unacknowledgedOnly = true;
         BATON_TRY(unacknowledged, RecoveryTable(m_parts.database).list(filter));
         if (!unacknowledged.isEmpty())
-            current.insert(key, data);
+            wanted.insert(key, {data});
     }
-    return current;
+    m_alerts.notePlans(assessments, m_parts.clock.now());
+    QList<Notice> changes = m_alerts.update(wanted, m_parts.clock.now(), m_parts.clock.wall(), open);
+    explainResolutions(changes, fleet);
+    return changes;
 }
 
 /// A node resolves its own alerts at its start, which it cannot do under a host name that it no longer has.
@@ -251,14 +261,8 @@ Status Notifier::look()
     lock.unlock();
     const FleetPtr fleet = m_parts.fleet();
     notices << m_servers.look(*fleet, m_mostLag, m_parts.clock.now(), wall, after.servers);
-    BATON_TRY(alerts, currentAlerts(*fleet, notices, after));
-    const QList<Assessment> assessments = m_parts.assessments();
-    alerts = withOutages(alerts, assessments, *fleet);
-    alerts.insert(routeAlerts(assessments));
-    alerts.insert(drainAlerts(drainTroubles(m_parts.drains(), wall)));
-    m_alerts.notePlans(assessments, m_parts.clock.now());
-    notices << m_alerts.update(withVerdicts(alerts, assessments), m_parts.clock.now(), wall, after.alerts);
-    explainResolutions(notices, *fleet);
+    BATON_TRY(alerts, updateAlerts(*fleet, notices, after.alerts));
+    notices << alerts;
     resolveForFormerNodes(after.nodes);
     after.accepted.clear();
     for (const auto &sender : m_senders)
@@ -334,10 +338,7 @@ void Notifier::tickFromMemory(const UnrecordedAlerts::NodeState &node)
         m_hasLackedBackend = true;
     const Wall wall = m_parts.clock.wall();
     const auto problems = [this](const Alerts &open) {
-        const FleetPtr fleet = m_parts.fleet();
-        const QList<Assessment> assessments = m_parts.assessments();
-        return withVerdicts(withOutages(problemAlerts(m_parts.findings(), *fleet, open), assessments, *fleet),
-                            assessments);
+        return wantedAlerts(m_parts.assessments(), *m_parts.fleet(), open);
     };
     const auto send = [this](const QList<Notice> &notices, bool onlyToPagers) {
         for (const Notice &notice : notices) {

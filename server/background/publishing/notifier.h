@@ -22,12 +22,11 @@ public:
         QString nodeHost;
         std::function<FleetPtr()> fleet;
         std::function<bool()> leads; ///< any thread
-        std::function<QList<FindingView>()> findings;
+        std::function<QList<Assessment>()> assessments;
         std::function<std::shared_ptr<const QList<Job>>()> jobs{}; ///< see JobBook::held()
         std::function<QStringList()> allNodes{}; ///< the host names of the raft nodes; empty unless all of them respond
-        std::function<QList<Readiness>()> readiness = [] { return QList<Readiness>(); };
-        std::function<QList<Assessment>()> assessments = [] { return QList<Assessment>(); };
-        std::function<QList<DrainStatus>()> drains = [] { return QList<DrainStatus>(); };
+        /// The problems that belong to no cluster, apart from the brake.
+        std::function<QList<ClusterProblem>()> ownProblems = [] { return QList<ClusterProblem>(); };
     };
     struct Options {
         QList<WebhookSpec> webhooks; ///< they stay when it is reconfigured
@@ -64,7 +63,7 @@ private:
     void resolveForFormerNodes(QStringList &known);
     QList<Notice> jobNotices(qint64 &told) const;
     QJsonObject eventOf(const Notice &notice, qint64 sequence) const;
-    Result<Alerts> currentAlerts(const FleetSnapshot &fleet, const QList<Notice> &notices, const Told &told) const;
+    Result<QList<Notice>> updateAlerts(const FleetSnapshot &fleet, const QList<Notice> &notices, Alerts &open);
     void remindOfAlerts();
     static QString headOf(const Told &told);
     static Told toldFrom(const QHash<QString, QString> &rows);

@@ -15,7 +15,7 @@ constexpr Duration kNodeTroubleStands = 5s;
 
 Notice nodeAlert(const QString &type, const QString &title, const QString &summary, bool isFiring, Wall now)
 {
-    QJsonObject data = alertData({}, true, title, summary);
+    QJsonObject data = alertData({}, true, title, summary, u"baton status"_s);
     data.insert(u"status", isFiring ? u"firing"_s : u"resolved"_s);
     data.insert(u"since", toIsoText(now));
     data.insert(u"runbook", runbookOf(type, data));
@@ -33,7 +33,7 @@ Notice backendAlert(const QString &why, Wall now)
 {
     const QString summary = why.isEmpty()
         ? u"This node can use its backend again."_s
-        : u"This node cannot use its backend, and runs no failover. Restore the backend database: "_s + why;
+        : u"This node cannot use its backend, and runs no failover. Restore the backend database: %1."_s.arg(why);
     return nodeAlert(u"alert.backend"_s, u"backend unavailable"_s, summary, !why.isEmpty(), now);
 }
 
@@ -86,18 +86,18 @@ QList<Notice> UnrecordedAlerts::update(const NodeState &node, const Problems &pr
 /// Once the backend is back, only the alerts that were sent from memory are still followed, until a record has them or they end.
 QList<Notice> UnrecordedAlerts::updateProblems(const Problems &problems, Mono now, Wall wall)
 {
-    const Alerts before = openAboutServers();
-    const Alerts found = problems(before);
-    Alerts current = before;
-    for (const QString &key : before.keys() + found.keys()) {
-        if (alertType(key) == u"alert.problem" && (m_standsIn || m_unrecorded.contains(key)))
-            current.insert(key, found.value(key));
-    }
-    Alerts after = before;
-    QList<Notice> notices = m_tracker.update(current, now, wall, after);
-    for (const QString &key : current.keys()) {
-        if (after.value(key) != before.value(key))
-            m_unrecorded.insert(key, after.value(key));
+    const auto isLeftOut = [this](const auto &alert) {
+        return alertType(alert.key()) != u"alert.problem" || !(m_standsIn || m_unrecorded.contains(alert.key()));
+    };
+    Alerts open = openAboutServers();
+    WantedAlerts wanted = problems(open);
+    open.removeIf(isLeftOut);
+    wanted.removeIf(isLeftOut);
+    const Alerts before = open;
+    QList<Notice> notices = m_tracker.update(wanted, now, wall, open);
+    for (const QString &key : before.keys() + open.keys()) {
+        if (open.value(key) != before.value(key))
+            m_unrecorded.insert(key, open.value(key));
     }
     return notices;
 }

@@ -18,8 +18,8 @@ public:
         QString noQuorum{};
         bool isLedByOther = false; ///< another node is known to lead, and reports the problems of servers
     };
-    /// The alerts for the problems that exist now, given the open ones; see problemAlerts().
-    using Problems = std::function<Alerts(const Alerts &open)>;
+    /// See wantedAlerts().
+    using Problems = std::function<WantedAlerts(const Alerts &open)>;
 
     /// About once a second. Returns the events to send.
     QList<Notice> update(const NodeState &node, const Problems &problems, Mono now, Wall wall);

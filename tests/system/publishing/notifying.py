@@ -195,6 +195,37 @@ class NotifiedOfQuorum(Notified, Grouped):
         self.follow_leader()
 
 
+class NotifiedOfNode(Notified, Grouped):
+    nodes = 2
+    lasts = 70
+
+    def test_a_dead_node_is_called_that(self):
+        node = self.group.others(self.baton)[0]
+        node.kill9()
+        alert = self.told("alert.node", status="firing")["data"]
+        self.assertRegex(alert["summary"], r"^The Baton node \S+ is down.* Run: baton api -path raft-status$")
+        node.start(60)
+        self.told("alert.node", status="resolved")
+        self.follow_leader()
+
+
+class NotifiedOfDetachedReplica(Notified, Scenario):
+    nodes = 3
+    lasts = 50
+
+    def test_the_alert_of_a_broken_replica_ends_only_when_it_replicates_again(self):
+        replica = self.at("n3")
+        self.sb.node("n3").sql("STOP SLAVE SQL_THREAD")
+        broken = self.told("alert.replica", server=replica, reason="not-replicating")
+        self.assertEqual(broken["data"]["command"], f"baton start-replica {replica}")
+        self.command("detach-replica", "-i", replica)
+        detached = self.told("alert.replica", broken, server=replica)
+        self.assertEqual((detached["data"]["status"], detached["data"]["reason"]), ("firing", "left-behind"))
+        self.command("reattach-replica-master-host", "-i", replica)
+        self.command("start-replica", "-i", replica)
+        self.told("alert.replica", detached, server=replica, status="resolved")
+
+
 class NotifiedWithoutBackend(Notified, Kept, Failover):
     nodes = 3
     lasts = 45

@@ -96,10 +96,11 @@ class Paging(Failover):
         self.sb.fault("n1", "kill9")
         problem = self.alert("BatonProblem")
         self.assertEqual(problem["labels"], {"alertname": "BatonProblem", "cluster": "shop", "instance": old, "severity": "critical"})
-        self.assertRegex(problem["annotations"]["summary"], f"^Baton, cluster shop: DeadMaster on {old}: The .* baton failover shop")
+        self.assertRegex(problem["annotations"]["summary"], f"^Baton, cluster shop: {old}: The master does not .*baton failover shop")
+        self.assertRegex(problem["annotations"]["summary"], "Run: baton [a-z]+ shop$")
         link = urllib.parse.urlsplit(problem["generatorURL"])
         self.assertEqual(get(link.port, link.path)[0], 200)
-        self.wait_for_chats(f"DeadMaster on {old}")
+        self.wait_for_chats(f"{old}: The master does not respond")
 
         self.baton.api(f"recover/{old.replace(':', '/')}")
         recovery = self.wait(lambda: self.successful("n1"), process.HANG_LIMIT, "no recovery of n1 was successful")

@@ -19,7 +19,7 @@ baton_add_test(unit/background
     tst_maintenancejobs.cpp
     tst_markfollower.cpp
     tst_masterpublisher.cpp
-    tst_notifier.cpp
+    tst_notifier.cpp tst_alerts.cpp
     tst_pseudogtidwriter.cpp
     tst_readinesskeeper.cpp
     tst_reasonkeeper.cpp

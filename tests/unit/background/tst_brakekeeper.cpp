@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/background/publishing/alerts.h"
 #include "server/background/repair/brakekeeper.h"
 #include "server/usecases/marking.h"
 #include "server/usecases/pausing.h"
@@ -96,7 +95,7 @@ private Q_SLOTS:
         QVERIFY(!site.admits("a") && !site.admits("b") && !site.admits("c"));
         QCOMPARE(site.lines.with(u"3 masters failed within 1 min"_s), 1);
         QCOMPARE(site.backend.value(u"select audit_type from audit"_s), u"engage-failover-brake"_s);
-        QCOMPARE(brakeAlerts(site.brake()).size(), 1);
+        QVERIFY(site.brake().isEngaged());
         site.clock.pass(24h);
         site.kill("d");
         QVERIFY2(!site.admits("d"), "only a person releases it");
@@ -162,7 +161,7 @@ private Q_SLOTS:
         QCOMPARE(brakeJson(site.brake(), site.fleet).value(u"text").toString().section(u'\n', 1),
                  u"Held, with a failed master: c,d\nReleased: a,b"_s);
         QVERIFY(site.release(u"*"_s));
-        QVERIFY(site.admits("c") && site.admits("d") && brakeAlerts(site.brake()).isEmpty());
+        QVERIFY(site.admits("c") && site.admits("d") && !site.brake().isEngaged());
         site.kill("ef");
         QVERIFY2(site.admits("e"), "released failures do not count again");
         site.kill("g");

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/assessment/assess.h"
 #include "server/background/publishing/notifier.h"
 #include "server/store/recoveries/recoverytable.h"
 #include "tests/support/fleetbuilder.h"
@@ -25,7 +26,8 @@ class TstNotifier : public QObject
         FleetBuilder servers;
         ServerBuilder &master = servers.master(u"m"_s);
         bool losesAnswers = false;
-        QList<FindingView> findings;
+        QList<ClusterProblem> failures; ///< beside the problems that the servers have
+        QString alias = u"shop"_s;
         bool isPager = false;
         bool isLedByOther = false;
 
@@ -35,15 +37,26 @@ class TstNotifier : public QObject
             spec.isPager = spec.needsReminders = isPager;
             return {{spec}, 10, isPager};
         }
+        FleetPtr fleet() { return std::make_shared<const FleetSnapshot>(snapshotOf(servers.cluster())); }
+        QList<Assessment> assessments()
+        {
+            const Policy policy;
+            QList<Assessment> all =
+                assessAll(explainFleet(fleetFactsOf(fleet(), policy, clock.now())), QList<OpenItems>());
+            all.first().problems = failures + all.first().problems;
+            all.first().alias = alias;
+            return all;
+        }
         void find(AnalysisCode code)
         {
-            FindingView view;
-            view.finding.code = code;
-            view.finding.facts.key = keyOf(u"m"_s);
-            view.finding.facts.clusterAlias = u"shop"_s;
-            view.finding.facts.isMaster = true;
-            view.gate = {Gate::FilteredOut, u"automatic failover is off"_s, u"recover -i m:3306"_s};
-            findings = {view};
+            const QList<InstanceKey> server{keyOf(u"m"_s)};
+            failures = {
+                {ClusterState::Failed, {u"analysis", {u"m:3306"_s, u"It has failed."_s, toString(code)}}, server},
+                {ClusterState::Failed,
+                 {u"recovery-blocked", {u"automatic failover is off"_s, u"filtered-out"_s}},
+                 server,
+                 {},
+                 {{u"failover"_s, {}, u"shop"_s}}}};
         }
         Outcome submit(const Decision &decision) override
         {
@@ -70,9 +83,8 @@ class TstNotifier : public QObject
 
     struct Node {
         Site &site;
-        Notifier notifier{{site.clock, site.backend.db(), site, u"node"_s,
-                           [this] { return std::make_shared<const FleetSnapshot>(snapshotOf(site.servers.cluster())); },
-                           [] { return true; }, [this] { return site.findings; }},
+        Notifier notifier{{site.clock, site.backend.db(), site, u"node"_s, [this] { return site.fleet(); },
+                           [] { return true; }, [this] { return site.assessments(); }},
                           site.options(),
                           1ms};
 
@@ -110,70 +122,16 @@ class TstNotifier : public QObject
     };
 
 private Q_SLOTS:
-    void anOpenAlertOfAReplicaChangesItsReasonOnlyAfterADelay()
-    {
-        AlertTracker tracker;
-        Alerts open;
-        const auto sent = [&](Duration time, const QString &reason) {
-            const Alerts current{{u"alert.replica/a"_s, alertData({{u"reason"_s, reason}}, true, u"broken"_s, {})}};
-            return tracker.update(current, Mono(time), {}, open).size();
-        };
-        QCOMPARE(sent(1s, u"stopped"_s), 1);
-        QCOMPARE(sent(2s, u"lagging"_s), 0);
-        QCOMPARE(sent(12s, u"lagging"_s), 1);
-    }
-
-    void wrongRoutesThatOutlastARestartAreOneAlert()
-    {
-        AlertTracker tracker;
-        Alerts open;
-        const auto sent = [&](Duration time, const QStringList &proxies) {
-            const Assessment paused{{{ClusterState::NotReady, {u"failover-blocked"}}}};
-            QList<Assessment> all{paused};
-            for (const QString &alias : {u"shop"_s, u"blog"_s}) {
-                for (const QString &proxy : proxies)
-                    all << Assessment{{{ClusterState::Warning, {u"wrong-route", {proxy}}}}, {}, alias};
-            }
-            QStringList texts;
-            for (const Notice &notice : tracker.update(routeAlerts(all), Mono(time), {}, open))
-                texts << notice.data[u"status"].toString() + u' ' + notice.data[u"summary"].toString();
-            return texts.join(u'|');
-        };
-        QCOMPARE(sent(1s, {u"A."_s}), QString());
-        QCOMPARE(sent(30s, {u"A."_s}), QString());
-        QCOMPARE(sent(31s, {}), QString());
-        QCOMPARE(sent(32s, {u"A."_s}), QString());
-        QCOMPARE(sent(62s, {u"A."_s}), u"firing 2 routes may not lead to their masters. blog: A. shop: A.");
-        QCOMPARE(sent(63s, {}), QString());
-        QCOMPARE(sent(64s, {u"A."_s, u"B."_s}), QString());
-        QVERIFY(sent(93s, {u"A."_s, u"B."_s}).startsWith(u"firing 4 routes"));
-        QCOMPARE(sent(94s, {}), QString());
-        QVERIFY(sent(124s, {}).startsWith(u"resolved"));
-    }
-
-    void aReasonThatLastsOneRoundIsNotSent()
-    {
-        AlertTracker tracker;
-        Alerts open;
-        const auto sent = [&](Duration time, const QString &reason) {
-            const Alerts current{{u"alert.problem/a"_s, alertData({{u"reason"_s, reason}}, true, u"dead"_s, {})}};
-            return tracker.update(current, Mono(time), {}, open).size();
-        };
-        QCOMPARE(sent(1s, u"recovery-in-progress"_s), 0);
-        QCOMPARE(sent(11s, u"filtered-out"_s), 0);
-        QCOMPARE(sent(12s, u"filtered-out"_s), 1);
-    }
-
     void anAlertThatWasResolvedFromMemoryIsRecordedAfterTheLeaseHasLapsed()
     {
         const QString key = u"alert.problem/b:3306"_s;
         UnrecordedAlerts alerts;
-        alerts.noteRecorded({{key, alertData({}, true, u"DeadMaster on b:3306"_s, {})}}, {});
+        alerts.noteRecorded({{key, alertData({}, true, u"DeadMaster on b:3306"_s, {}, {})}}, {});
         const auto update = [&alerts](const UnrecordedAlerts::NodeState &node, Duration time) {
-            (void)alerts.update(node, [](const Alerts &) { return Alerts(); }, at(time), {});
+            (void)alerts.update(node, [](const Alerts &) { return WantedAlerts(); }, at(time), {});
         };
         update({.noBackend = u"it hangs"_s}, 0s);
-        update({.noBackend = u"it hangs"_s}, AlertTracker::kProblemDelay);
+        update({.noBackend = u"it hangs"_s}, 10s);
         alerts.noteFollowing();
         update({}, 20s);
         QCOMPARE(alerts.unrecorded(), (Alerts{{key, {}}}));
@@ -226,12 +184,10 @@ private Q_SLOTS:
         Node node{site};
         site.find(AnalysisCode::UnreachableMaster);
         node.tick(9);
-        site.findings.clear();
-        node.tick(20);
-        site.find(AnalysisCode::WriteableReplica);
+        site.failures.clear();
         node.tick(20);
         site.find(AnalysisCode::DeadMaster);
-        site.findings.first().finding.skippableDueToDowntime = true;
+        site.failures.first().isTolerated = true;
         node.tick(20);
         QCOMPARE(node.alerts(), QStringList());
         for (int second = 0; second < 11; ++second) { // although its code changes all the time
@@ -240,7 +196,8 @@ private Q_SLOTS:
         }
         QCOMPARE(node.alerts(), QStringList{u"firing DeadMaster on m:3306"_s});
         QVERIFY(site.webhook.events().last().value(u"data")[u"summary"].toString().endsWith(
-            u"No recovery: automatic failover is off. Remedy: recover -i m:3306"));
+            u"It has failed. Baton does not act: automatic failover is off. Run: baton failover shop"));
+        QCOMPARE(site.webhook.events().last().value(u"data")[u"reason"].toString(), u"filtered-out"_s);
     }
 
     void theNextProcessResolvesAnAlertOnceItHasProbedTheServer()
@@ -253,7 +210,7 @@ private Q_SLOTS:
             QCOMPARE(first.alerts().size(), 1);
             first.tick();
         }
-        site.findings.clear();
+        site.failures.clear();
         site.master.with([](Server &server) { server.observation.contact = Contact::Never; });
         Node next{site};
         next.tick(30);
@@ -270,7 +227,7 @@ private Q_SLOTS:
         site.find(AnalysisCode::UnreachableMaster);
         node.tick(11);
         site.find(AnalysisCode::DeadMaster);
-        site.findings.first().finding.facts.clusterAlias = u"renamed"_s;
+        site.alias = u"renamed"_s;
         node.tick(11);
         site.find(AnalysisCode::MasterWithTooManySemiSyncReplicas);
         node.tick(11);
@@ -289,12 +246,12 @@ private Q_SLOTS:
         node.tick(10);
         QCOMPARE(node.alerts(), QStringList());
         replica.with([](Server &server) { server.marks = {}; });
-        node.tick();
+        node.tick(6);
         replica.with([](Server &server) { server.observation = ServerBuilder(u"r"_s, 2).server().observation; });
         node.tick(10);
-        QCOMPARE(node.alerts(), QStringList{u"firing r:3306 unfit for reads"_s});
+        QCOMPARE(node.alerts(), QStringList{u"firing r:3306 is not a healthy replica"_s});
         node.tick(10);
-        QCOMPARE(node.alerts().mid(1), QStringList{u"resolved r:3306 unfit for reads"_s});
+        QCOMPARE(node.alerts().mid(1), QStringList{u"resolved r:3306 is not a healthy replica"_s});
     }
 
     void aChangedReasonIsSentAgain()
@@ -306,7 +263,7 @@ private Q_SLOTS:
         replica.with([](Server &server) { server.observation = ServerBuilder(u"r"_s, 2).server().observation; });
         replica.threads(ThreadState::Running, ThreadState::Stopped);
         node.tick(20);
-        QCOMPARE(node.alerts(), QStringList(2, u"firing r:3306 unfit for reads"_s));
+        QCOMPARE(node.alerts(), QStringList(2, u"firing r:3306 is not a healthy replica"_s));
         QCOMPARE(site.webhook.events().last().value(u"data")[u"reason"].toString(), u"not-replicating"_s);
     }
 
@@ -318,7 +275,7 @@ private Q_SLOTS:
         node.tick(20);
         site.servers.find(u"m"_s).fails();
         node.tick(40);
-        QCOMPARE(node.alerts(), QStringList{u"firing r:3306 unfit for reads"_s});
+        QCOMPARE(node.alerts().filter(u"r:3306"_s), QStringList{u"firing r:3306 is not a healthy replica"_s});
     }
 
     void aPagerIsRemindedAndLosesAnEarlierQuorumAlert()
@@ -390,7 +347,7 @@ private Q_SLOTS:
             node.tick(30);
             QCOMPARE(node.alerts().mid(2), QStringList{u"resolved backend unavailable"_s});
         }
-        site.findings.clear();
+        site.failures.clear();
         Node next{site}; // the record has taken the alert over
         next.tick(12);
         QCOMPARE(next.alerts().mid(3), QStringList{u"resolved DeadMaster on m:3306"_s});
@@ -409,7 +366,7 @@ private Q_SLOTS:
         node.tickWithoutBackend(50);
         QCOMPARE(node.alerts().mid(before + 1),
                  (QStringList{u"firing backend unavailable"_s, u"firing DeadMaster on m:3306"_s}));
-        site.findings.clear();
+        site.failures.clear();
         node.tickWithoutBackend(12);
         QCOMPARE(node.alerts().last(), u"resolved DeadMaster on m:3306"_s);
         site.find(AnalysisCode::DeadMaster); // the record still has it as open
@@ -427,7 +384,7 @@ private Q_SLOTS:
         site.isLedByOther = true;
         node.tick(20);
         QCOMPARE(node.alerts().last(), u"resolved backend unavailable"_s);
-        site.findings.clear();
+        site.failures.clear();
         node.tick(12);
         QCOMPARE(node.alerts().last(), u"resolved DeadMaster on m:3306"_s);
     }

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/checks/readinesskeeper.h"
-#include "server/background/publishing/alerts.h"
 #include "tests/support/eventlog.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
@@ -124,25 +123,6 @@ private Q_SLOTS:
         room.fleet.clusters.clear();
         room.judged();
         QVERIFY(notes.all()->isEmpty());
-    }
-
-    void aClusterThatLacksItsProtectionGetsAnAlert()
-    {
-        FleetBuilder builder;
-        builder.master(u"m"_s);
-        Readiness told;
-        told.master = keyOf(u"m"_s);
-        const auto alerts = [&](const Alerts &open) {
-            return durabilityAlerts({told}, snapshotOf(builder.cluster()), open);
-        };
-        QVERIFY(alerts({}).isEmpty());
-        told.protection = {DurabilityPolicy::Lossless, DurabilityPolicy::Lossless, ProtectionState::Alone, u"alone"_s};
-        const Alerts open = alerts({});
-        QCOMPARE(open.value(u"alert.durability/m:3306"_s)[u"severity"].toString(), u"critical"_s);
-        told.protection.state = ProtectionState::Protected;
-        QVERIFY(alerts(open).isEmpty());
-        builder.find(u"m"_s).fails();
-        QCOMPARE(alerts(open), open);
     }
 
     void aLargeClusterPausesUntilSomethingHappens()

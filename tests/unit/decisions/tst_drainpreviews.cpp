@@ -337,28 +337,24 @@ private Q_SLOTS:
         QCOMPARE(problemsOf(reported(DrainState::Working), Wall(2h)), QStringList());
         QCOMPARE(problemsOf(reported(DrainState::Done), Wall(26h)), {u"drain-overdue a 1 d: end-or-extend-drain"_s});
         DrainStatus blocked = reported(DrainState::Blocked);
-        QCOMPARE(problemsOf(blocked, Wall(2h)), {u"drain-not-safe a: server-down"_s});
+        QCOMPARE(problemsOf(blocked, Wall(2h)), {u"drain-not-safe a blocked: server-down"_s});
         QCOMPARE(problemsOf(blocked, Wall(2h), u"w:3306"_s), QStringList());
         blocked.why = {u"drain-old-node"};
-        QCOMPARE(problemsOf(blocked, Wall(2h), u"w:3306"_s), {u"drain-not-safe a: drain-old-node"_s});
+        QCOMPARE(problemsOf(blocked, Wall(2h), u"w:3306"_s), {u"drain-not-safe a blocked: drain-old-node"_s});
         blocked.drain.undrained = Wall(2h);
         QCOMPARE(problemsOf(blocked, Wall(26h)), {u"undrain-blocked a: server-down"_s});
     }
 
-    void alertsNameTheGravestTroubleFirst()
+    void theProblemSaysWhetherSomebodyReliesOnTheDrain()
     {
-        QList<DrainStatus> drains(5, reported(DrainState::Blocked));
-        drains[0].drain.expected = 1min;
-        drains[1].drain.stop = u"A hook has failed."_s;
-        drains[2].drain.wasSafe = drains[3].drain.wasSafe = true;
-        drains[3].drain.undrained = Wall(2h);
-        QStringList alerts;
-        for (const DrainTrouble &trouble : drainTroubles(drains, Wall(2h)))
-            alerts << trouble.reason + u": "_s + trouble.text.section(u". "_s, 0, 0);
-        QCOMPARE(alerts,
-                 QStringList({u"unsafe: It is no longer safe to switch off host a"_s,
-                              u"stopped: It is not safe to switch off host a"_s,
-                              u"overdue: The drain of host a has lasted longer than the expected 1 min"_s}));
+        DrainStatus stopped = reported(DrainState::Blocked), busy = reported(DrainState::Working);
+        stopped.drain.stop = u"A hook has failed."_s;
+        QCOMPARE(problemsOf(stopped, Wall(2h)), {u"drain-not-safe a stopped: server-down"_s});
+        busy.drain.wasSafe = true;
+        QCOMPARE(problemsOf(busy, Wall(2h)), {u"drain-not-safe a unsafe: server-down"_s});
+        busy.clusters.clear();
+        busy.why = {u"drain-quorum", {u"1"_s, u"3"_s}};
+        QCOMPARE(problemsOf(busy, Wall(2h), {}), {u"drain-not-safe a unsafe: drain-quorum"_s});
     }
 };
 

@@ -24,7 +24,7 @@ private Q_SLOTS:
     void linksLeadToThisNodeUnlessAnotherUrlIsSet();
     void aFailoverStatesItsLossOnlyAsFarAsItIsProven();
     void usersTextMentionsNobodyAndFitsTheLimits();
-    void anAlertNamesItsRunbookHoweverLongItIs();
+    void anAlertEndsWithItsRunbookAndCommandHoweverLongItIs();
     void commandsCanBePasted();
     void slackGetsOneLineWithALink();
     void pagerDutyResolvesWhatItTriggered();
@@ -149,14 +149,14 @@ void TstWebhookFormats::aFailoverStatesItsLossOnlyAsFarAsItIsProven()
                          objectOf(R"("server": "a:1", "successor": "b:1", "code": "DeadMaster", )" + more));
     };
     QCOMPARE(textWith(R"("successful": true, "lostTransactions": 0, "unknownLoss": "", "lostReplicas": ["c:1"])"),
-             u"Failover from a:1 to b:1 (DeadMaster). No transaction was lost. Lost replicas: c:1. Acknowledge the "
-             "recovery, repair the old master, then: rejoin -i a:1"_s);
+             u"Failover from a:1 to b:1 (DeadMaster). No transaction was lost. Lost replicas: c:1. Repair the old "
+             "master, and acknowledge the recovery. Run: baton explain a:1"_s);
     QVERIFY(textWith(R"("successful": true, "lostTransactions": 0, "unknownLoss": "no semi-sync")")
                 .contains(u"Transactions lost: unknown (no semi-sync)."));
     QVERIFY(textWith(R"("successful": true, "lostTransactions": 2, "unknownLoss": "x")").contains(u"at least 2"));
     QVERIFY(!textWith(R"("successful": true)").contains(u"ransaction"));
     QVERIFY(textWith(R"("successful": false, "errors": [")" + QByteArray(5000, 'x') + R"("])")
-                .endsWith(u"x…. Check the cluster now: explain -i a:1"));
+                .endsWith(u"x…. Check the cluster now. Run: baton explain a:1"));
 }
 
 void TstWebhookFormats::usersTextMentionsNobodyAndFitsTheLimits()
@@ -179,7 +179,7 @@ void TstWebhookFormats::usersTextMentionsNobodyAndFitsTheLimits()
     QCOMPARE(withoutMarkup(u"read_only on [::1]:3306"_s), u"read_only on [::1]:3306"_s);
 }
 
-void TstWebhookFormats::anAlertNamesItsRunbookHoweverLongItIs()
+void TstWebhookFormats::anAlertEndsWithItsRunbookAndCommandHoweverLongItIs()
 {
     for (const auto &[code, page] : {std::pair(u"DeadMasterAndSomeReplicas"_s, u"master-down.md"_s),
                                      {u"DeadIntermediateMaster"_s, u"replica-down.md"_s},
@@ -187,12 +187,16 @@ void TstWebhookFormats::anAlertNamesItsRunbookHoweverLongItIs()
                                      {u"LockedSemiSyncMaster"_s, u"commits-hang.md"_s},
                                      {u"TwoWriteableMasters"_s, u"split-brain.md"_s}}) {
         QJsonObject event = alert(u"firing"_s), data = event.value(u"data").toObject();
-        data.insert(u"summary", QString(1000, u'x'));
+        data.insert(u"summary", QString(QString(1000, u'x') + u" Run: baton explain shop"_s));
+        data.insert(u"command", u"baton explain shop"_s);
         data.insert(u"runbook", runbookOf(u"alert.problem"_s, {{u"code"_s, code}}));
         event.insert(u"data", data);
         const QString text =
             requestFor(R"("Format": "pagerduty", "Secret": "k")", event).body[u"payload"][u"summary"].toString();
-        QVERIFY2(text.size() <= 1024 && text.endsWith(u"/runbooks/%1)"_s.arg(page)), qPrintable(text));
+        QVERIFY2(text.size() <= 1024 && text.endsWith(u"/runbooks/%1) Run: baton explain shop"_s.arg(page)),
+                 qPrintable(text));
+        const QString chat = requestFor(R"("Format": "wecom")", event).body[u"text"][u"content"].toString();
+        QVERIFY2(chat.endsWith(u"/db1/3306 Run: baton explain shop"), qPrintable(chat));
     }
 }
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/unit/service/memorysite.h"
 
+#include "model/assessment/alertrules.h"
+
 namespace baton::test {
 
 using namespace Qt::StringLiterals;
@@ -125,12 +127,14 @@ QStringList MemorySite::openAlerts() const
         const QString type = event[u"type"].toString();
         if (!type.startsWith(u"alert."))
             continue;
-        const bool isOfFleet =
-            type == u"alert.brake" || type == u"alert.route" || type == u"alert.drain"; // any leader resolves it
-        const QString subject = isOfFleet ? QString() : event[u"data"][u"server"].toString(event[u"node"].toString());
+        const AlertKind *kind = alertKindOf(type);
+        const bool isOfFleet = kind && kind->scope == AlertKind::Scope::Fleet; // any leader resolves it
+        const QJsonValue data = event[u"data"];
+        const QString subject =
+            isOfFleet ? QString() : data[u"server"].toString(data[u"cluster"].toString(event[u"node"].toString()));
         const QString alert = u"%1 %2"_s.arg(type, subject.section(u':', 0, 0)).trimmed();
         open.removeAll(alert);
-        if (event[u"data"][u"status"] == u"firing"_s)
+        if (data[u"status"] == u"firing"_s)
             open << alert;
     }
     open.sort();

@@ -327,6 +327,7 @@ private Q_SLOTS:
         QCOMPARE(shop.pictureAfter(10s), u"a<b b* c<b (y<x)"_s);
         VERIFY_OK(shop.marking().releaseFailoverBrake(u"dba"_s, u"*"_s, *shop.service->watch.fleet()));
         QCOMPARE(shop.pictureAfter(5s), u"a<b b* c<b y*"_s);
+        QVERIFY(!shop.site.openAlerts().contains(u"alert.brake"_s));
     }
 
     void theBackendAndThenTheMasterDie()

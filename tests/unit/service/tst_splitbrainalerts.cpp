@@ -149,8 +149,8 @@ private Q_SLOTS:
         QCOMPARE(shop.pictureAfter(20s), u"a* b<a c*"_s);
         QCOMPARE(paged(shop), (QStringList{u"a:3306 shop critical"_s, u"c:3306 shop critical"_s}));
         setReadOnly(shop, u"c"_s, u"ON"_s);
-        VirtualTime::pass(20s);
-        QCOMPARE(paged(shop), QStringList());
+        QVERIFY(shop.service->until([&shop] { return paged(shop).isEmpty(); }));
+        QCOMPARE(shop.site.openAlerts(), inDowntime.isEmpty() ? QStringList{u"alert.replica c"_s} : QStringList());
     }
 
     void writableCoMastersAreNoSplitBrain()

@@ -44,8 +44,11 @@ MemoryLife::MemoryLife(const LifeSetup &setup)
     if (m_policy.clusterNameToAlias.isEmpty() && !marking().setClusterAlias(u"dba"_s, u"a:3306"_s, m_alias).ok())
         throw std::runtime_error("the alias is not recorded");
     m_applications = std::thread([this] {
-        for (; !m_end.closed(); m_end.take(steadyNow() + 900ms))
+        constexpr Duration kInterval = 900ms;
+        for (; !m_end.closed(); m_end.take(steadyNow() + kInterval)) {
             write();
+            watchPager(kInterval);
+        }
     });
     if (const QString wrong = rest(); !wrong.isEmpty())
         m_rules.violations << u"before the first step: "_s + wrong;
@@ -138,6 +141,7 @@ QString MemoryLife::live(const QString &act)
     m_isAlone = parts.size() == 1 && jobsIn(JobState::Scheduled).isEmpty();
     const bool wasQuiet = m_isAlone && problemsOfCluster().isEmpty()
         && m_site.openAlerts().filter(QRegularExpression(u"^(?!alert.recovery)"_s)).isEmpty();
+    m_hasOnlyPlannedWork = (m_hasOnlyPlannedWork || wasQuiet) && isPlannedWork(act);
     const qsizetype firstEvent = m_site.pager.events().size();
     QStringList said;
     std::vector<std::thread> others;

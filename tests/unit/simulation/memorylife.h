@@ -143,7 +143,6 @@ private:
     void openMasterBehindReplica();
     bool isRefusedWith(QStringView words) const;
     void recoverByHand();
-    QStringList staleAlerts(const Seen &seen) const;
     QStringList wrongReaders(const Seen &seen) const;
     QStringList wrongDrains(const Seen &seen) const;
     QStringList proxyAndJobs(const Seen &seen);
@@ -231,6 +230,15 @@ private:
     QString evidentFault(const Seen &seen) const;
     QStringList wrongVerdicts(const Seen &seen) const;
     QList<ClusterProblem> problemsOfCluster() const;
+    // The laws of the pager (memoryalerts.cpp).
+    static bool isPlannedWork(const QString &step);
+    bool isBroken(const QString &host, const Seen &seen) const;
+    bool isSilenced(const QString &host) const;
+    bool hasOpenAlert(const QString &host, const Seen &seen) const;
+    bool hasFailedJob() const;
+    void checkPage(const QJsonObject &event, const Seen &seen);
+    void watchPager(Duration interval);
+    QStringList staleAlerts(const Seen &seen) const;
     QString needlessAlert(const QString &act, qsizetype firstEvent) const;
 
     static constexpr QStringView kOtherMaster = u"x"; ///< of a second cluster, which Baton does not recover
@@ -264,8 +272,11 @@ private:
     Mailbox<Done> m_end;
     std::thread m_applications;
     Mono m_stepBegan = kNever;
-    int m_addresses = 0;    ///< how many new IP addresses were given out
-    bool m_isAlone = false; ///< nothing else happens beside the present act
+    QHash<QString, Duration> m_brokenFor; ///< see watchPager()
+    qsizetype m_checkedEvents = 0;
+    bool m_hasOnlyPlannedWork = false; ///< since the cluster last had no problem and no alert
+    int m_addresses = 0;               ///< how many new IP addresses were given out
+    bool m_isAlone = false;            ///< nothing else happens beside the present act
     bool m_hasSemiSync = false;
     bool m_mayAcceptLoss = false; ///< under a policy: a person has ordered a failover since all was last well
     GtidSet m_acknowledged;       ///< each of these must be on the master

@@ -474,26 +474,6 @@ QString MemoryLife::review(const QString & /*server*/, const QString & /*other*/
     return {};
 }
 
-QStringList MemoryLife::staleAlerts(const Seen &seen) const
-{
-    const QStringList followers = seen.followers();
-    QStringList wrong;
-    for (const QString &alert : m_site.openAlerts()) {
-        const QString type = alert.section(u' ', 0, 0);
-        const QString host = alert.section(u' ', 1);
-        const bool isWell = host == seen.master || followers.contains(host);
-        const bool hasCause = (type == u"alert.replica" && !isWell)
-            || (type == u"alert.problem" && (!isWell || followers.size() + 1 < m_world.hosts.size()))
-            || (type == u"alert.durability"
-                && (!isWell || !policyComplaints(seen).isEmpty() || followers.size() + 1 < m_world.hosts.size()))
-            || (type == u"alert.drain" && followers.size() + 1 < m_world.hosts.size())
-            || (type == u"alert.brake" && m_service->real.backendSync.node().brake.isEngaged());
-        if (!hasCause)
-            wrong << u"the cause of %1 has ended, and the alert is still open"_s.arg(alert);
-    }
-    return wrong;
-}
-
 QStringList MemoryLife::wrongReaders(const Seen &seen) const
 {
     if (!m_site.hasProxy)

@@ -73,27 +73,4 @@ QList<ClusterProblem> MemoryLife::problemsOfCluster() const
     return problems;
 }
 
-/// After an undisturbed act that began with the state OK: an alert about a server that has no problem now, so that the plan caused it.
-QString MemoryLife::needlessAlert(const QString &act, qsizetype firstEvent) const
-{
-    static const QStringList kWithPlan{u"switch"_s, u"force"_s, u"relocate"_s, u"schedule"_s,
-                                       u"kill"_s,   u"tear"_s,  u"last"_s};
-    if (!kWithPlan.contains(act.section(u' ', 0, 0)) && act != u"roll ok")
-        return {};
-    QSet<QString> troubled;
-    for (const ClusterProblem &problem : problemsOfCluster()) {
-        if (!problem.consequences.isEmpty()) // those concern the master
-            return {};
-        troubled << problem.servers.value(0).toString();
-    }
-    for (const QJsonObject &event : m_site.pager.events().mid(firstEvent)) {
-        const QJsonValue data = event[u"data"];
-        const QString server = data[u"server"].toString();
-        if (data[u"status"] == u"firing"_s && event[u"type"] != u"alert.recovery"_s
-            && m_world.hosts.contains(server.section(u':', 0, 0)) && !troubled.contains(server))
-            return u"an alert has fired for a state that a plan passes through: "_s + data[u"summary"].toString();
-    }
-    return {};
-}
-
 } // namespace baton::test
