@@ -72,6 +72,7 @@ constexpr auto kRules = std::to_array<AlertRule>({
     {u"hook-failed", {&kOperation, kShort, Warning, u"hook-failed"}},
     {u"promotion-unfinished", {&kOperation, kLong, Warning, u"promotion-unfinished"}},
     {u"job-failed", {&kOperation, kShort, Warning, u"job-failed"}},
+    {u"job-paused", {&kOperation, kShort, Warning, u"job-paused"}},
     {u"repair-failing", {&kOperation, kShort, Warning, u"repair-failing"}, AtMaster},
     {u"repair-pending", kNone, AtMaster},
     // Replicas
@@ -114,7 +115,7 @@ constexpr auto kRules = std::to_array<AlertRule>({
     {u"brake-engaged", {&kBrake, 0s, Critical, u"braked"}},
     {u"node-down", {&kNode, kLong, Warning, u"unreachable"}},
     // These explain why another problem lasts, or somebody has ordered them.
-    {u"recovery-blocked"}, {u"recovery-pending"}, {u"failover-blocked"}, {u"job-paused"}, {u"rebuild-running"}, {u"change-running"},
+    {u"recovery-blocked"}, {u"recovery-pending"}, {u"failover-blocked"}, {u"rebuild-running"}, {u"change-running"},
     {u"alone-read-only"}, {u"no-master"}, {u"not-probed"}, {u"undrain-blocked"},
     // alert.recovery, alert.quorum and alert.backend report these.
     {u"lost-transactions"}, {u"no-quorum"}, {u"backend-unavailable"}, {u"record-unreadable"},

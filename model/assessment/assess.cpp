@@ -95,6 +95,7 @@ static QList<ClusterProblem> recordedProblems(const Cluster &cluster, const Open
     for (const auto &[id, line] : history.pausedJobs.asKeyValueRange()) {
         const AdvisedCommand resume{u"resume-job"_s, {}, {}, {{u"job"_s, QString::number(id)}}};
         problems.append({ClusterState::Warning, {u"job-paused", {line}}, {}, {u"check-pause"}, {resume}});
+        problems.last().isTolerated = history.pausedOnRequest.contains(id);
     }
     for (const auto &[id, line] : history.failedJobs.asKeyValueRange()) {
         const AdvisedCommand dismiss{u"abort-job"_s, {}, {}, {{u"job"_s, QString::number(id)}}};

@@ -89,6 +89,7 @@ struct OpenItems {
     QMap<qint64, QString> pausedJobs{};             ///< a line for each id
     QList<PlanInProgress> plans{};
     QMap<qint64, QString> failedJobs{}; ///< a line for each id
+    QSet<qint64> pausedOnRequest{};     ///< those of `pausedJobs`
 };
 
 /// What explanations are made from.

@@ -110,6 +110,7 @@ QJsonObject commonJson(const Job &job)
             {u"phase"_s, enumWord(kTaskPhases, job.progress.phase)},
             {u"status"_s, job.status},
             {u"hasFailed"_s, job.hasFailed},
+            {u"isPausedByFault"_s, job.isPausedByFault},
             {u"lacksCandidate"_s, job.plan.lacksCandidate},
             {u"warnings"_s, QJsonArray::fromStringList(job.plan.warnings)},
             {u"leftUndone"_s, QJsonArray::fromStringList(job.leftUndone)},
@@ -254,7 +255,8 @@ Job jobFrom(const QJsonObject &json)
             json[u"noticeNumber"].toInteger(),
             json[u"hookOutput"].toString(),
             json[u"leftUndone"].toVariant().toStringList(),
-            json[u"hasFailed"].toBool()};
+            json[u"hasFailed"].toBool(),
+            json[u"isPausedByFault"].toBool()};
 }
 
 QJsonObject publicJson(const Job &job, bool withHookOutput)

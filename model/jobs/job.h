@@ -98,6 +98,7 @@ struct Job {
     QString hookOutput{};     ///< the end of what a failed restart hook has printed; it may hold secrets
     QStringList leftUndone{}; ///< by its switchovers
     bool hasFailed = false;   ///< it has ended undone without an operator's request, and abort-job has not dismissed it
+    bool isPausedByFault = false; ///< its last pause was not on request
 
     bool hasEnded() const { return state >= JobState::Done; }
     /// No other job may start in its cluster.

@@ -37,6 +37,7 @@ Job stopped(Job job, JobState state, const QString &why)
 Job failed(Job job, const QString &why)
 {
     job.hasFailed = job.stop != JobStop::Abort && job.order.kind == JobKind::Switchover;
+    job.isPausedByFault = job.stop == JobStop::None && job.order.kind == JobKind::RollingRestart;
     const bool aborts = job.stop == JobStop::Abort || job.order.kind == JobKind::Switchover;
     return stopped(job, aborts ? JobState::Aborted : JobState::Paused, why);
 }

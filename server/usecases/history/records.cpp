@@ -65,6 +65,8 @@ static void addJob(OpenItems &items, const Cluster &cluster, const Job &job)
 {
     if (job.order.cluster != cluster.alias && !cluster.find(job.plan.master))
         return;
+    if (!job.hasFailed && !job.isPausedByFault)
+        items.pausedOnRequest << job.id;
     // A switchover is no longer needed once the cluster has another master.
     if (!job.hasFailed || job.order.kind != JobKind::Switchover || cluster.name == job.plan.master.toString())
         (job.hasFailed ? items.failedJobs : items.pausedJobs).insert(job.id, publicJson(job).value(u"line").toString());

@@ -102,6 +102,24 @@ private Q_SLOTS:
                  (QStringList{u"alert.problem a"_s, u"alert.replica b"_s, u"alert.replica c"_s}));
     }
 
+    void aRollingRestartPagesOnlyIfItPausesByItself()
+    {
+        MemoryShop shop;
+        shop.site.hookStarts = [&shop](const MemorySite::HookRun &) {
+            (void)shop.jobs().control(1, JobControl::Pause, u"dba"_s);
+        };
+        QVERIFY(shop.roll().ok());
+        QCOMPARE(shop.endOfJob(), u"paused");
+        VirtualTime::pass(1min);
+        QCOMPARE(shop.site.openAlerts(), QStringList());
+        shop.site.hookStarts = [](const MemorySite::HookRun &) {};
+        shop.site.hookEnds = [](const MemorySite::HookRun &) { return 1; };
+        QVERIFY(shop.jobs().control(1, JobControl::Resume, u"dba"_s).ok());
+        QCOMPARE(shop.endOfJob(), u"paused");
+        VirtualTime::pass(1min);
+        QCOMPARE(shop.site.openAlerts(), QStringList{u"alert.operation shop"_s});
+    }
+
     void aFailedHookOfAFailoverPagesUntilItIsAcknowledged()
     {
         Settings settings = MemorySite::settings();

@@ -50,7 +50,8 @@ bool MemoryLife::hasOpenAlert(const QString &host, const Seen &seen) const
 
 bool MemoryLife::hasFailedJob() const
 {
-    return std::ranges::any_of(m_service->real.jobBook.list().valueOr({}), &Job::hasFailed);
+    return std::ranges::any_of(m_service->real.jobBook.list().valueOr({}), &Job::hasFailed)
+        || std::ranges::any_of(jobsIn(JobState::Paused), &Job::isPausedByFault);
 }
 
 void MemoryLife::checkPage(const QJsonObject &event, const Seen &seen)
