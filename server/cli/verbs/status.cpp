@@ -96,7 +96,20 @@ QJsonObject clusterStatus(const Overview &all, const QJsonValue &info, const QJs
             {u"problems"_s, problems}};
 }
 
-QString roleOf(const QJsonValue &server, const QString &master, const QString &detachedRole)
+/// A probe also fails on a server that runs, as when its disk is full.
+QString wordForFailedProbe(const QString &server, const QJsonValue &assessment)
+{
+    for (const QJsonValue problem : assessment[u"problems"].toArray()) {
+        if (problem[u"servers"][0] == server && problem[u"code"] == u"cannot-probe"_s)
+            return u"CANNOT BE PROBED"_s;
+        if (problem[u"servers"][0] == server && problem[u"args"][2] == u"UnwritableMaster"_s)
+            return u"CANNOT WRITE"_s;
+    }
+    return u"DOWN"_s;
+}
+
+QString roleOf(const QJsonValue &server, const QString &master, const QString &detachedRole,
+               const QJsonValue &assessment)
 {
     const QString source = nameOf(server[u"MasterKey"]);
     const bool isMaster = nameOf(server[u"Key"]) == master;
@@ -109,7 +122,7 @@ QString roleOf(const QJsonValue &server, const QString &master, const QString &d
     if (!detachedRole.isEmpty())
         words = {QString(detachedRole).replace(u'-', u' ')};
     if (!server[u"IsLastCheckValid"].toBool())
-        words << u"DOWN"_s;
+        words << wordForFailedProbe(nameOf(server[u"Key"]), assessment);
     else if (server[u"ReadOnly"].toBool() == isMaster)
         words << (isMaster ? u"READ-ONLY"_s : u"WRITABLE"_s);
     if (server[u"IsLastCheckValid"].toBool() && !source.isEmpty()
@@ -123,7 +136,7 @@ QString roleOf(const QJsonValue &server, const QString &master, const QString &d
 }
 
 QJsonObject serverStatus(const QJsonValue &server, const QJsonArray &all, const QString &master,
-                         const QJsonArray &readers, const QString &detachedRole)
+                         const QJsonArray &readers, const QString &detachedRole, const QJsonValue &assessment)
 {
     const QString name = nameOf(server[u"Key"]);
     const bool isUp = server[u"IsLastCheckValid"].toBool();
@@ -140,7 +153,7 @@ QJsonObject serverStatus(const QJsonValue &server, const QJsonArray &all, const 
         : acknowledges                                                ? u"acknowledges"_s
                                                                       : u"off"_s;
     return {{u"server"_s, name},
-            {u"role"_s, roleOf(server, master, detachedRole)},
+            {u"role"_s, roleOf(server, master, detachedRole, assessment)},
             {u"lagSeconds"_s, hasLag ? lag[u"Int64"] : QJsonValue()},
             {u"semiSync"_s, isUp ? semiSync : QString()},
             {u"version"_s, server[u"Version"].toString().section(u'-', 0, 0)},
@@ -162,12 +175,13 @@ Result<QJsonObject> readCluster(Service &service, const QString &name)
     QJsonArray servers;
     for (const QJsonValue instance : instances.toArray())
         servers.insert(nameOf(instance[u"Key"]) == master ? 0 : servers.size(),
-                       serverStatus(instance, instances.toArray(), master, readers, {}));
+                       serverStatus(instance, instances.toArray(), master, readers, {}, assessment));
     for (const QJsonValue detached : assessment[u"detached"].toArray()) {
         BATON_TRY(key, InstanceKey::parse(detached[u"server"].toString()));
         const auto instance = service.get(u"instance/%1/%2"_s.arg(encoded(key.host), QString::number(key.port)));
         if (instance && key.toString() != master)
-            servers << serverStatus(*instance, instances.toArray(), master, readers, detached[u"role"].toString());
+            servers << serverStatus(*instance, instances.toArray(), master, readers, detached[u"role"].toString(),
+                                    assessment);
     }
     for (QJsonValueRef server : servers) {
         QJsonObject row = server.toObject();

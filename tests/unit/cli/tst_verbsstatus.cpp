@@ -206,6 +206,18 @@ OK         blog     blog2:3306  2        Protected (lossless). blog1:3306 would 
         QVERIFY(lines.filter(u"db4:3306  ").value(0).contains(u" 7 s "));
     }
 
+    void aMasterWithAFullDiskIsNotCalledDown()
+    {
+        Clusters site;
+        Clusters::One &db = site.add(u"db"_s);
+        db.servers.find(u"db2"_s).fails();
+        db.assessment.problems = {{ClusterState::Failed,
+                                   {u"analysis", {u"db2:3306"_s, u"Its disk is full."_s, u"UnwritableMaster"_s}},
+                                   {keyOf(u"db2"_s)}}};
+        site.serve();
+        QVERIFY(site.run(u"status db"_s).out.contains(u"master, CANNOT WRITE"));
+    }
+
     void eachServerShowsWhatIsUnusualAboutIt()
     {
         Clusters site;
