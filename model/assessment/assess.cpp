@@ -223,6 +223,8 @@ Assessment assess(const Explanation &told, const Result<OpenItems> &history)
     for (ClusterProblem &problem : assessment.problems) {
         addPriceOfRemedy(told, problem);
         dropRefusedCommands(told, problem);
+        if (told.lacksQuorum && problem.action.code == u"wait") // nothing goes on by itself
+            problem.action = {};
     }
     for (ClusterProblem &effect : assessment.effects)
         dropRefusedCommands(told, effect);

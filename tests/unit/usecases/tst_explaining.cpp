@@ -128,6 +128,10 @@ private Q_SLOTS:
         QVERIFY2(toText(first(node).what).contains(u"may have promoted another server"),
                  qPrintable(toText(first(node).what)));
         QVERIFY(toText(first(node).action).startsWith(u"Do not release waiting commits"));
+        m_fleet.views = {findingOf(3301, true, Gate::Confirming)};
+        for (const ClusterProblem &problem :
+             problemsIn(*m_analysing.explain(QStringLiteral("db1:3301"), node, m_policy)))
+            QVERIFY2(problem.action.code != u"wait", qPrintable(toText(problem.what)));
     }
 
     void aReplicaThatMayHaveTheLastCommitsIsNotSimplyToBeStarted()
