@@ -24,7 +24,7 @@ from .finding import Published
 PLAYBOOK = pathlib.Path(__file__).parents[3] / "resources/samples/ansible/patch.yml"
 
 
-class Patching(WithVerbs, Published):
+class WithPlaybook(WithVerbs, Published):
     needs, begins = ("haproxy",), False
     settings = WithVerbs.settings | {"RollingRestartDrainSeconds": 2}
 
@@ -32,10 +32,11 @@ class Patching(WithVerbs, Published):
         self.haproxy = HaProxyReading(self.sb.folder, [node.address for node in self.sb.nodes])
         return [self.haproxy]
 
-    def play(self, restarter: Restarter) -> None:
+    def play(self, restarter: Restarter, *flags: str, code: int = 0) -> str:
         """All servers have one host here, so each is drained by its name, and restarted instead of the host."""
         folder = self.sb.folder
-        (folder / "bin").mkdir()
+        (folder / "bin").mkdir(exist_ok=True)
+        (folder / "bin/baton").unlink(missing_ok=True)
         (folder / "bin/baton").symlink_to(self.baton.binary)
         restart = restarter.hook.replace("{serverPort}", "{{ number }}").replace("$ORC_SERVER_PORT", "{{ number }}")
         (folder / "work.json").write_text(json.dumps([{"shell": restart}]))
@@ -46,10 +47,29 @@ class Patching(WithVerbs, Published):
             "databases": {"hosts": hosts}, "baton": {"hosts": {"node": None}}}}}))
         environment = os.environ | {"PATH": f"{folder}/bin:{os.environ['PATH']}", "LC_ALL": "C.UTF-8", "HOME": str(folder),
                                     "ORCHESTRATOR_API": f"http://{self.baton.settings['ListenAddress']}/api"}
-        done = subprocess.run(["ansible-playbook", "-i", folder / "hosts.json", PLAYBOOK], env=environment, stdin=subprocess.DEVNULL,
-                              capture_output=True, text=True, timeout=8 * LIMIT, check=False)
-        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        done = subprocess.run(["ansible-playbook", "-i", folder / "hosts.json", *flags, PLAYBOOK], env=environment,
+                              stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=8 * LIMIT, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout
 
+
+class PatchingTwoServers(WithPlaybook):
+    nodes = 2
+
+    def test_the_playbook_names_its_variable_and_then_restarts_both(self):
+        restarter = self.enterContext(Restarter(self.sb))
+        self.begin_published()
+        self.await_ok()
+        self.assertIn("baton_allow_unprotected=true", self.play(restarter, code=2))
+        self.assertEqual((restarter.restarted, self.baton.get("v2/drains")), ([], []))
+        with Clients(self.haproxy, pause=0.05, reads=True) as clients:
+            self.play(restarter, "-e", "baton_allow_unprotected=true")
+            clients.await_writes()
+        self.assertEqual((clients.errors, clients.lost(self.settled())), ([], set()))
+        self.assertEqual(restarter.restarted, ["n1", "n2"])
+
+
+class Patching(WithPlaybook):
     def test_the_sample_playbook_restarts_every_server_and_no_statement_fails(self):
         restarter = self.enterContext(Restarter(self.sb))
         self.begin_published()
