@@ -27,7 +27,8 @@ class Role(unittest.TestCase):
         installed, blog = ROLE.baton_cluster_keys([SHOP]), SHOP | {"name": "blog"}
         self.assertEqual(ROLE.baton_inventory_problems([SHOP], installed, []), [])
         for clusters, removed, problem in (([SHOP, blog], [], "3306 is used twice"), ([blog], [], "lacks shop"),
-                                           ([blog], ["shop"], "still leads to shop"), ([SHOP | {"writer_port": 1}], [], "Keep that port")):
+                                           ([blog], ["shop"], "still leads to shop"), ([SHOP | {"writer_port": 1}], [], "Keep that port"),
+                                           ([blog | {"writer_port": 1, "reader_port": 2}], ["shop"], "remove clusters in another")):
             self.assertIn(problem, " ".join(ROLE.baton_inventory_problems(clusters, installed, removed)))
 
     def test_only_a_name_close_to_an_option_is_a_misspelling(self):
@@ -42,6 +43,36 @@ class Role(unittest.TestCase):
         self.assertEqual(ROLE.baton_password_problems(1234, "a$b{", "x" * 32), [])
         for passwords in (("", "a", "b"), ("a", "x${HOME}", "b"), ("a", "b", "${HOME}"), ("a", "b", "x" * 33)):
             self.assertEqual(len(ROLE.baton_password_problems(*passwords)), 1)
+
+    def test_logins_have_hashes_and_names_of_their_own(self):
+        logins = {"readonly": "$2y$05$a./b", "anna@example": "$6$rounds=9000$a$b"}
+        self.assertEqual(ROLE.baton_login_problems(logins, "dba"), [])
+        self.assertEqual(ROLE.baton_htpasswd(logins), "anna@example:$6$rounds=9000$a$b\nreadonly:$2y$05$a./b\n")
+        for name, hashed in (("anna", "secret"), ("anna", "$apr1$secret"), ("anna", "$6$secret\nben:x"), ("a:b", "$6$a"), ("dba", "$6$a")):
+            (problem,) = ROLE.baton_login_problems({name: hashed}, "dba")
+            self.assertNotIn("secret", problem)
+
+    def test_only_what_a_reload_cannot_apply_needs_a_restart(self):
+        manual = (RESOURCES / "docs/reference/configuration.md").read_text(encoding="utf-8")
+        old = {"Durability": "lossless", "RaftNodes": ["a"]}
+
+        def reasons(wanted: dict, installed: dict = old) -> list[str]:
+            return ROLE.baton_changes_at_start(ROLE.baton_digests(wanted), ROLE.baton_digests(old), installed, manual)
+        self.assertEqual(reasons(old | {"Durability": "strict", "postfailoverprocesses": ["x"]}), [])
+        self.assertEqual(reasons({"Webhooks": [], "the package": "1"}), ["RaftNodes", "Webhooks", "the package"])
+        self.assertEqual(reasons(old, installed=old | {"UseSSL": False}), ["UseSSL"])
+        self.assertEqual(ROLE.baton_changes_at_start({}, {}, old, manual), ["the first run of this role"])
+
+    def test_the_leader_goes_last_unless_its_routes_would_fail(self):
+        old = {"RaftNodes": ["a"], "HAProxyWriterServers": {"shop": ""}}
+        more = {"HAProxyWriterServers": {"shop": "", "blog": ""}}
+        changes = ({}, more, more | {"RaftNodes": ["b"]}, {"RaftNodes": ["b"]}, {"HAProxyWriterServers": {}})
+        self.assertEqual([ROLE.baton_has_other_routes(old, old | change) for change in changes], [False, False, False, True, True])
+
+    def test_only_the_proxy_of_a_host_that_is_down_may_fail(self):
+        routes = {"HAProxy at /s on a": "", "HAProxy at /s on b": "unreachable"}
+        published = {"masters": [{"name": "shop", "master": {"host": "db1"}, "routes": routes}]}
+        self.assertEqual([ROLE.baton_unrouted(published, [SHOP], down) for down in ([], ["a"], ["b"])], [["shop"], ["shop"], []])
 
     def test_a_removed_server_is_no_seed_and_names_no_cluster(self):
         found = {"ClusterNameToAlias": {"^a:1$": "shop", "^b:1$": "shop", "^c:1$": "blog"}, "DiscoverySeeds": ["a:1", "b:1", "c:1"]}

@@ -15,7 +15,7 @@ from sandbox.flavours import flavour
 from sandbox.paths import cache_root
 
 CLUSTERS = {"shop": ("db1", "db2", "db3"), "blog": ("db4", "db5", "db6")}
-NAMES = ("baton1", "baton2", "baton3", "baton4", *CLUSTERS["shop"], *CLUSTERS["blog"])
+NAMES = ("baton1", "baton2", "baton3", "baton4", *CLUSTERS["shop"], *CLUSTERS["blog"], "monitor")
 ADMIN_PASSWORD = "secret-of-admin"
 ACCOUNTS = f"""CREATE USER admin IDENTIFIED BY '{ADMIN_PASSWORD}'; GRANT ALL ON *.* TO admin WITH GRANT OPTION;
 CREATE USER repl IDENTIFIED BY 'repl'; GRANT REPLICATION SLAVE ON *.* TO repl;
@@ -53,7 +53,7 @@ class Hosts:
 
     def make_root(self) -> None:
         flavour("mysql84").fetch(print)
-        run(self.argv("root", "haproxy", "logrotate", "openssl", "mariadb-server", "mariadb-backup"))
+        run(self.argv("root", "haproxy", "logrotate", "openssl", "mariadb-server", "mariadb-backup", "prometheus"))
         run(["ssh-keygen", "-t", "ed25519", "-N", "", "-f", str(self.key)])
 
     def start(self, name: str) -> None:
@@ -92,11 +92,9 @@ class Hosts:
         self.on(name, f"install -D -m 644 /dev/stdin {path}", text.encode())
 
     def allow_ssh(self, name: str) -> None:
-        """For the hooks of root and of the service."""
-        for user in ("root", "baton"):
-            self.on(name, f"install -d -o {user} ~{user}/.ssh; install -o {user} -m 600 /dev/stdin ~{user}/.ssh/id_ed25519",
-                    self.key.read_bytes())
-        self.write(name, "/etc/ssh/ssh_config.d/test.conf", "User root\nStrictHostKeyChecking accept-new\n")
+        """For the hooks of a drill, which run as root."""
+        self.on(name, "install -m 600 /dev/stdin /root/.ssh/id_ed25519; echo StrictHostKeyChecking accept-new >/root/.ssh/config",
+                self.key.read_bytes())
 
     def _multiply(self, names: tuple[str, ...], option_file: str) -> None:
         """Boots copies of the first host. That also activates mariadb.socket."""

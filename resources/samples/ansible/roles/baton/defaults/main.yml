@@ -6,6 +6,10 @@ baton_removed_clusters: []
 baton_removed_servers: []
 baton_binlog_packages: []
 baton_tls_directory: "{{ inventory_dir }}/tls"
+baton_ssh_user: ""
+baton_ssh_directory: "{{ inventory_dir }}/ssh"
+baton_backup: ""
+baton_logins: {}
 baton_api_user: dba
 baton_admin_user: admin
 baton_admin_password: ""

@@ -3,6 +3,7 @@
 """Computes the role's files from the inventory and from what the nodes have."""
 
 import difflib
+import hashlib
 import json
 import re
 from collections.abc import Callable
@@ -60,7 +61,7 @@ def baton_inventory_problems(clusters: list[Keys], installed: Keys, removed: lis
     problems += [f"The cluster name {name} may have only letters, digits and ._-" for name in names
                  if not re.fullmatch(r"(?a)[\w.-]+", name)]
     problems += [f"The cluster {name} is listed twice." for name in names if (names + removed).count(name) > 1]
-    problems += [f"Port {port} is used twice." for port in ports if [*ports, 3000, 9200, 10008].count(port) > 1]
+    problems += [f"Port {port} is used twice." for port in ports if [*ports, 3000, 9200, 10008, 10009].count(port) > 1]
     wanted = baton_cluster_keys(clusters)
     for key in PORT_KEYS:
         for name, port in installed.get(key, {}).items():
@@ -70,6 +71,9 @@ def baton_inventory_problems(clusters: list[Keys], installed: Keys, removed: lis
                 problems.append(f"baton_clusters lacks {name}. Add it there, or to baton_removed_clusters.")
             elif name in names and wanted[key][name] != str(port):
                 problems.append(f"Applications use port {port} for {name}. Keep that port.")
+    routed = set(installed.get(PORT_KEYS[0], {}))
+    if routed & set(removed) and set(names) - routed:  # no order of restarts would keep all routes working
+        problems.append("Add clusters in one run, and remove clusters in another.")
     return sorted(set(problems))
 
 
@@ -85,6 +89,44 @@ def baton_password_problems(api: object, mysql: object, replication: object) -> 
         problems.append(f"baton_replication_password may have at most {LONGEST_REPLICATION_PASSWORD} characters.")
     return problems + [f"Baton would take a part of baton_{name}_password for a variable. Choose one without a brace after a dollar sign."
                        for name, password in (("mysql", mysql), ("replication", replication)) if "${" in str(password)]
+
+
+def baton_login_problems(logins: Keys, api_user: object) -> list[str]:
+    problems = [f"The login {name} may have only letters, digits and ._@-" for name in logins if not re.fullmatch(r"[\w.@-]+", str(name))]
+    problems += [f"baton_logins must have the hash of {name}'s password. Make it with: openssl passwd -6"
+                 for name, hashed in logins.items() if not re.fullmatch(r"\$(2[aby]|[56y])\$[\w./$=]+", str(hashed))]
+    return problems + [f"The login {name} is baton_api_user. Choose another name." for name in logins if str(name) == str(api_user)]
+
+
+def baton_htpasswd(logins: Keys) -> str:
+    return "".join(sorted(f"{name}:{hashed}\n" for name, hashed in logins.items()))
+
+
+def baton_work_files(contents: Keys, configs: Keys, directory: str) -> Keys:
+    """Adds each configuration as NAME.json, in which it takes these files from the directory instead of /etc/baton."""
+    path = f"/etc/baton(?=/({'|'.join(map(re.escape, contents))})\\b)"
+    return contents | {f"{name}.json": re.sub(path, directory, json.dumps(config, default=str)) for name, config in configs.items()}
+
+
+def baton_digests(config: Keys) -> dict[str, str]:
+    return {key: hashlib.sha256(json.dumps(value, sort_keys=True, default=str).encode()).hexdigest() for key, value in config.items()}
+
+
+def baton_changes_at_start(wanted: dict[str, str], started: dict[str, str], installed: Keys, manual: str) -> list[str]:
+    """What a reload would not apply. Baton may have been restarted since the role's last restart, with a file that was edited by hand."""
+    if not started:
+        return ["the first run of this role"]
+    reloaded = {key.lower() for key in re.findall(r"(?m)^- `(\w+)` .*[^†\n]$", manual)}
+    edited = baton_digests(installed)
+    changed = {key for key in wanted | started if wanted.get(key) != started.get(key)}
+    changed |= {key for key in edited if wanted.get(key) != edited[key]}
+    return sorted(key for key in changed if key.lower() not in reloaded)
+
+
+def baton_has_other_routes(installed: Keys, config: Keys) -> bool:
+    """Whether a leader with the installed configuration needs routes that nodes with the new one do not serve."""
+    old, new = (set(one.get("HAProxyWriterServers", {})) for one in (installed, config))
+    return bool(old - new) or (installed.get("RaftNodes") != config["RaftNodes"] and old == new)
 
 
 def _is_kept(old: object, new: object) -> bool:
@@ -147,9 +189,10 @@ def baton_shared_ports(haproxy: str, clusters: list[Keys]) -> list[str]:
     return [str(one[key]) for one in clusters for key in ("writer_port", "reader_port") if bound.count(str(one[key])) > 1]
 
 
-def baton_unrouted(published: Keys, clusters: list[Keys]) -> list[str]:
-    """The clusters that a proxy does not lead to, by /api/v2/masters."""
-    routed = [one["name"] for one in published.get("masters", []) if one["master"] and one["routes"] and not any(one["routes"].values())]
+def baton_unrouted(published: Keys, clusters: list[Keys], down: list[str]) -> list[str]:
+    """The clusters that a proxy does not lead to, by /api/v2/masters. Proxies on the hosts that are down do not count."""
+    routed = [one["name"] for one in published.get("masters", []) if one["master"] and one["routes"]
+              and not any(trouble for proxy, trouble in one["routes"].items() if proxy.rpartition(" on ")[2] not in down)]
     return [one["name"] for one in clusters if str(one["name"]) not in routed]
 
 

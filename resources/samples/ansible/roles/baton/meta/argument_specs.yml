@@ -25,6 +25,8 @@ argument_specs:
           reader_port: {type: int, required: true, description: HAProxy's port for the replicas.}
           durability: {type: str, choices: [lossless, strict, unmanaged], description: The policy. The default is lossless.}
           failure_domain: {type: str, choices: [server, host, environment], description: DurabilityFailureDomain. The default is host.}
+          prepare: {type: bool, description: Runs baton prepare when the cluster is added. The default is false.}
+          observe: {type: str, description: How long baton prepare watches for statements that GTID forbids. The default is 1m.}
           admin_user: {type: str, description: Replaces baton_admin_user.}
           admin_password: {type: str, description: Replaces baton_admin_password.}
       baton_removed_clusters:
@@ -39,7 +41,13 @@ argument_specs:
         type: path
         description: Has ca.pem, and NODE.pem and NODE.key for each node. Files may be encrypted with ansible-vault.
       baton_binlog_packages: {type: list, elements: str, description: The packages that have mariadb-binlog or mysqlbinlog.}
-      baton_api_user: {type: str, description: The login of the API and the web page.}
+      baton_ssh_user: {type: str, description: The account with which hooks log in to the database hosts. Without it the role installs no SSH key.}
+      baton_ssh_directory:
+        type: path
+        description: Has that account's private key as `key`, and the database hosts' keys as `known_hosts`.
+      baton_backup: {type: path, description: A backup on the control machine from which to restore empty nodes. Give it with -e for one run.}
+      baton_logins: {type: dict, description: Each person's name and password hash. The login readonly can only read.}
+      baton_api_user: {type: str, description: The login of the role and of `sudo baton`.}
       baton_api_password: {type: str, required: true, description: Its password.}
       baton_admin_user: {type: str, description: The MySQL administrator who creates Baton's accounts in a new cluster.}
       baton_admin_password: {type: str, description: That password. It stays on no node. If it is empty the accounts must exist.}

@@ -7,6 +7,10 @@ baton_work_path: /run/baton-ansible
 baton_package_path: "{{ baton_state_path }}/baton.deb"
 baton_socket_path: /run/haproxy-master.sock
 
+baton_down: "{{ baton_nodes | zip(baton_nodes | map('extract', hostvars)) | selectattr('1.baton_reached.unreachable', 'defined') | map('first') }}"
+baton_up: "{{ baton_nodes | reject('in', baton_down) }}"
+baton_bound: "{{ baton_earlier_haproxy | baton_bound_ports(baton_clusters) }}"
+
 baton_server_keys:
   BackendDB: sqlite
   MySQLHostnameResolveMethod: none
@@ -43,17 +47,27 @@ baton_node_keys:
   HAProxyHoldTraffic: true
   PublishReaders: true
 
-baton_config: "{{ baton_server_keys | combine(baton_node_keys, baton_clusters | baton_cluster_keys, baton_servers, baton_settings) }}"
+baton_login_keys: "{{ {'HTTPAuthFile': '/etc/baton/logins'} if baton_logins else {} }}"
+baton_config: "{{ baton_server_keys | combine(baton_node_keys, baton_login_keys, baton_clusters | baton_cluster_keys, baton_servers, baton_settings) }}"
+
+baton_read_at_start: {the package: "{{ baton_package_copy.checksum | default('') }}", ca.pem: "{{ baton_contents['ca.pem'] }}"}
+baton_wanted_start: "{{ baton_config | combine(baton_read_at_start) | baton_digests }}"
+baton_restart_reasons: "{{ baton_wanted_start | baton_changes_at_start(baton_started, baton_installed, baton_manual.stdout | default('')) }}"
+baton_record_files: >-
+  sha256sum {{ baton_config_path }} /etc/baton/{{ baton_contents | join(' /etc/baton/') }} > {{ baton_state_path }}/baton.sha256
 
 # For commands that must not touch a node's own files.
 baton_work_keys:
   BackendDB: sqlite
   SQLite3DataFile: ":memory:"
   ReplicationCredentialsConfigFile: "{{ baton_work_path }}/baton-replication.cnf"
+baton_work_account: {mysqlTopologyCredentials: [{user: "{{ baton_mysql_user }}", passwordFile: "{{ baton_work_path }}/mysql-password"}]}
 baton_work_config: "{{ baton_server_keys | combine(baton_settings | baton_connection_keys, baton_work_keys) }}"
 
 # The other files in /etc/baton.
-baton_contents:
+baton_contents: "{{ baton_required_contents | combine({'logins': baton_logins | baton_htpasswd} if baton_logins else {}) }}"
+baton_files: "{{ baton_contents | combine({'orchestrator.conf.json': baton_config | to_nice_json(indent=2) ~ '\n'}) }}"
+baton_required_contents:
   ca.pem: "{{ lookup('ansible.builtin.file', baton_tls_directory ~ '/ca.pem') }}\n"
   node.pem: "{{ lookup('ansible.builtin.file', baton_tls_directory ~ '/' ~ inventory_hostname ~ '.pem') }}\n"
   node.key: "{{ lookup('ansible.builtin.file', baton_tls_directory ~ '/' ~ inventory_hostname ~ '.key') }}\n"
