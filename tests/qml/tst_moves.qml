@@ -58,10 +58,11 @@ Item {
                 click(name)
             }
             /// The demo fleet goes on until the change has ended.
+            /// In small steps, so that two switchovers end before the demo lets its master die, after 15 s.
             function playOut(state) {
                 let at = 1000
                 waitUntil(() => {
-                    Bench.playOn(at += 500)
+                    Bench.playOn(at += 100)
                     return change.state !== ChangeState.Running
                 })
                 compare(change.state, state ?? ChangeState.Done)
