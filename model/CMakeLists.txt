@@ -132,6 +132,7 @@ baton_add_library(baton_model
     planning/mixedlinks.cpp
     planning/switchover/heldtraffic.cpp
     planning/switchover/hooksnotundone.cpp
+    planning/failedhooks.cpp
     planning/switchover/masterswitch.cpp
     planning/switchover/switchcandidates.cpp
     planning/failover/orderedrecovery.cpp

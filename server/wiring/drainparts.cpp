@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/drains/drainreport.h"
-#include "server/recovery/failedhooks.h"
+#include "model/planning/failedhooks.h"
 #include "server/store/recoveries/recoveryquestions.h"
 #include "server/wiring/services.h"
 

@@ -17,8 +17,8 @@ QString hooksNotUndoneError(const StepRecord &record, const ReasonCode &failure)
 /// The hook lists that such errors name.
 QStringList hooksNotUndoneIn(const QStringList &errors);
 
-/// Recovery::acknowledgedBy of a switchover with such an error, until a person acknowledges it. It counts as acknowledged meanwhile, as
-/// every switchover does, because it must not block a failover.
+/// Recovery::acknowledgedBy of a switchover with such an error or a failed hook, until a person acknowledges it. It counts as acknowledged
+/// meanwhile, as every switchover does, because it must not block a failover.
 constexpr QStringView kNobodyYet = u"nobody yet";
 
 } // namespace baton

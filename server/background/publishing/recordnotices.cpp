@@ -3,7 +3,7 @@
 #include "server/background/publishing/recordnotices.h"
 
 #include "model/analysis/codes.h"
-#include "server/recovery/failedhooks.h"
+#include "model/planning/failedhooks.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoverytable.h"
 

@@ -3,6 +3,7 @@
 
 #include "server/store/decisions/decisionhandlers.h"
 
+#include "model/planning/failedhooks.h"
 #include "model/planning/switchover/hooksnotundone.h"
 #include "server/store/recoveries/hookacknowledgement.h"
 #include "server/store/recoveries/recoverycodec.h"
@@ -72,7 +73,10 @@ Result<Outcome> applyResolveRecovery(Database &database, const Decision &decisio
     if (const QString comment = decision.body[u"acknowledgement"].toString(); !comment.isEmpty()) {
         AckScope scope;
         scope.uid = recovery.uid;
-        const QString by = hooksNotUndoneIn(recovery.errors).isEmpty() ? decision.originator : kNobodyYet.toString();
+        BATON_TRY(log, recoveries.auditLines(recovery.uid));
+        const bool needsPerson =
+            recovery.successful ? !failedHooks(log).isEmpty() : !hooksNotUndoneIn(recovery.errors).isEmpty();
+        const QString by = needsPerson ? kNobodyYet.toString() : decision.originator;
         BATON_CHECK(recoveries.acknowledge(scope, by, comment, decision.at));
     }
     if (decision.body.contains(u"plan")) {

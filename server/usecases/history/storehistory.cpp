@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/history/storehistory.h"
 
-#include "server/recovery/failedhooks.h"
+#include "model/planning/failedhooks.h"
 
 namespace baton {
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/history/unacknowledged.h"
 
+#include "model/planning/failedhooks.h"
 #include "model/planning/switchover/hooksnotundone.h"
-#include "server/recovery/failedhooks.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoveryquestions.h"
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/recovery/failedhooks.h"
+#include "model/planning/failedhooks.h"
 
 #include <QRegularExpression>
 
