@@ -73,6 +73,7 @@ struct UnacknowledgedRecovery {
     qint64 lostTransactions = 0;
     QStringList failedHooks{};
     QStringList hooksNotUndone{}; ///< the names of their lists; `successor` is then the master that has stayed
+    QString savedIn{};            ///< the file and the host where a rebuild has saved the lost transactions
 };
 
 /// A plan that some process has begun, and not ended.

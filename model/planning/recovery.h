@@ -58,7 +58,11 @@ struct RecoveryAnalysis {
 struct Promotion {
     InstanceKey successor; ///< invalid for none
     Coordinates place;     ///< in its own binary log, from which on it could take writes; empty where that is unknown
+    QString recoveryUid{};
 };
+
+/// Begins a line in the log of a failover. The file and its host follow.
+constexpr QStringView kSavedTransactionsNote = u"A rebuild has saved the old master's own transactions in ";
 
 /// The error of a recovery that succeeded, but whose successor's commits wait for more acknowledgements than they get.
 QString hangingCommits(const InstanceKey &successor, int wanted, int given);

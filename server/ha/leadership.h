@@ -25,10 +25,11 @@ struct LeaderState {
     QString unfit{};               ///< why this node is not healthy even if its backend works; empty otherwise
     /// The other nodes that are not known to obey the records of servers: those of version 0.9.0 and earlier, and unreachable raft nodes.
     QStringList nodesWithoutRecords{};
-    bool allKnowRepairs = true;    ///< no node was of version 0.10.0 or earlier when it last responded
-    bool agreeOnDurability = true; ///< every node is known to have this node's value of Durability
-    quint64 ledTerm = 0;           ///< with raft: the term in which this node has led last
-    bool isSuperseded = false;     ///< it knows of a leader in a later term
+    bool allKnowRepairs = true;         ///< no node was of version 0.10.0 or earlier when it last responded
+    bool agreeOnDurability = true;      ///< every node is known to have this node's value of Durability
+    quint64 ledTerm = 0;                ///< with raft: the term in which this node has led last
+    bool isSuperseded = false;          ///< it knows of a leader in a later term
+    QMap<QString, bool> rebuildHooks{}; ///< with raft: NodeReport::rebuildHooks of all nodes that respond
 
     bool leads(Mono now) const { return now < leadsUntil; }
 };

@@ -60,9 +60,16 @@ QJsonObject toJson(const NodeReport &report)
     QJsonObject settings;
     for (const auto &[key, digest] : report.settings.asKeyValueRange())
         settings.insert(key, digest);
-    return {{u"healthy"_s, report.isHealthy},    {u"reachable"_s, report.view.reachable},
-            {u"orphans"_s, report.view.orphans}, {u"blindClusters"_s, report.view.blindClusters},
-            {u"settings"_s, settings},           {u"knowsRepairs"_s, report.knowsRepairs}};
+    QJsonObject hooks;
+    for (const auto &[uid, haveSucceeded] : report.rebuildHooks.asKeyValueRange())
+        hooks.insert(uid, haveSucceeded);
+    return {{u"rebuildHooks"_s, hooks},
+            {u"healthy"_s, report.isHealthy},
+            {u"reachable"_s, report.view.reachable},
+            {u"orphans"_s, report.view.orphans},
+            {u"blindClusters"_s, report.view.blindClusters},
+            {u"settings"_s, settings},
+            {u"knowsRepairs"_s, report.knowsRepairs}};
 }
 
 NodeReport nodeReportFrom(const QJsonObject &json)
@@ -73,6 +80,9 @@ NodeReport nodeReportFrom(const QJsonObject &json)
     const QJsonObject settings = json[u"settings"].toObject();
     for (const QString &key : settings.keys())
         report.settings.insert(key, settings[key].toString());
+    const QJsonObject hooks = json[u"rebuildHooks"].toObject();
+    for (const QString &uid : hooks.keys())
+        report.rebuildHooks.insert(uid, hooks[uid].toBool());
     return report;
 }
 

@@ -25,7 +25,10 @@ struct NodeReport {
     bool isHealthy = true;
     ServerView view{};
     QMap<QString, QString> settings{}; ///< a digest for each key that must be equal on all nodes
-    bool knowsRepairs = true;          ///< see PendingRepair
+    /// The plans whose rebuild hooks run on this node (false), or have succeeded there (true). Hooks can outlast a raft leader's term,
+    /// and only a leader can record their end.
+    QMap<QString, bool> rebuildHooks{};
+    bool knowsRepairs = true; ///< see PendingRepair
 };
 /// By the node's name.
 using NodeReports = QMap<QString, NodeReport>;

@@ -173,6 +173,7 @@ LeaderState RaftLeadership::state() const
         state.agreeOnDurability =
             state.agreeOnDurability && hasSameDurability(now->answering.first().report, member.report);
         state.available << member.process;
+        state.rebuildHooks.insert(member.report.rebuildHooks);
         if (member.name == now->leader)
             state.leader = member.process;
     }

@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QMap>
 #include <QSet>
 #include <QString>
 #include <mutex>
+#include <optional>
 
 namespace baton {
 
@@ -27,9 +29,25 @@ public:
         m_claimed.remove(uid);
     }
 
+    /// For NodeReport::rebuildHooks. Without a value, the plan is taken off that list.
+    void noteRebuildHooks(const QString &uid, std::optional<bool> haveSucceeded)
+    {
+        const std::lock_guard lock(m_mutex);
+        if (haveSucceeded)
+            m_rebuildHooks.insert(uid, *haveSucceeded);
+        else
+            m_rebuildHooks.remove(uid);
+    }
+    QMap<QString, bool> rebuildHooks()
+    {
+        const std::lock_guard lock(m_mutex);
+        return m_rebuildHooks;
+    }
+
 private:
-    std::mutex m_mutex;
-    QSet<QString> m_claimed; ///< guarded by m_mutex
+    std::mutex m_mutex; ///< guards the rest
+    QSet<QString> m_claimed;
+    QMap<QString, bool> m_rebuildHooks;
 };
 
 /// Claims a plan for as long as it lives.

@@ -3,6 +3,7 @@
 #include "model/durability/masterchange.h"
 #include "model/gtid/divergence.h"
 #include "model/gtid/transactions.h"
+#include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/singlemaster.h"
 #include "server/core/log.h"
@@ -203,12 +204,26 @@ Result<bool> takeCourse(Course course, UnfinishedPlan &left, const DurabilityRec
     return true;
 }
 
-/// Whether a server that was copied anew was found whole, so that it only remains to attach it.
+/// Whether the copy of a rebuild has ended, so that it only remains to verify and attach it.
 bool hasWholeCopy(const UnfinishedPlan &left)
 {
     return std::any_of(left.steps.cbegin(), left.steps.cend(), [](const StepRecord &one) {
-        return one.step.kind == StepKind::AwaitCopy && one.state == StepState::Done;
+        return (one.step.kind == StepKind::AwaitCopy || one.step.hooks == kRebuildHooks)
+            && one.state == StepState::Done;
     });
+}
+
+Status recordEndOfRebuildHooks(UnfinishedPlan &left, PlanTable &plans, Wall now)
+{
+    for (StepRecord &one : left.steps) {
+        if (one.step.hooks != kRebuildHooks || one.state != StepState::Started)
+            continue;
+        one.state = StepState::Done;
+        one.ended = now;
+        one.outcome = QStringLiteral("%1 done").arg(one.step.hooks);
+        BATON_CHECK(plans.endStep(one));
+    }
+    return Done{};
 }
 
 /// How a plan ends that has no step to finish or to take back; the log tells what is left to an operator. Nothing for all other plans.
@@ -265,6 +280,8 @@ bool Recoverer::resume(const UnfinishedPlan &found)
     if (!claimed)
         return false;
     UnfinishedPlan left = *claimed;
+    if (found.haveRebuildHooksSucceeded && !recordEndOfRebuildHooks(left, m_parts.plans, m_parts.clock.wall()).ok())
+        return false;
     if (const std::optional<PlanState> state = endWithoutSteps(left)) {
         (void)m_parts.plans.closePlan(left.uid, *state, m_parts.clock.wall());
         return false;

@@ -137,6 +137,8 @@ Status ChangeDelegate::saveOwnTransactions()
             "their binlogs were purged: %5."_s.arg(server, QString::number(saved->count), saved->file, m_parts.nodeHost,
                                                    saved->purged);
     note(m_savingResult);
+    if (saved.ok())
+        noteInFailover(saved->file);
     if (m_parts.tell)
         m_parts.tell({u"transactions.saved"_s,
                       m_parts.clock.wall(),
@@ -145,6 +147,14 @@ Status ChangeDelegate::saveOwnTransactions()
                        {u"file"_s, saved.ok() ? QJsonValue(saved->file) : QJsonValue()},
                        {u"summary"_s, m_savingResult}}});
     return Done{};
+}
+
+/// The failover that has replaced the server has lost these transactions, so its record says where they are.
+void ChangeDelegate::noteInFailover(const QString &file)
+{
+    if (const QString uid = m_parts.plans.promotionOver(m_plan.order.server).valueOr({}).recoveryUid; !uid.isEmpty())
+        noteInRecovery(uid, u"%1%2 on %3"_s.arg(kSavedTransactionsNote, file, m_parts.nodeHost), m_parts.nodeHost,
+                       m_parts.decisions, m_parts.clock.wall());
 }
 
 /// A copy can fail half way, or outlive this process, so the tag is stored first.
@@ -214,21 +224,18 @@ static bool isReplacedBetween(const ServerPtr &before, const ServerPtr &now)
 Status ChangeDelegate::rebuild(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell)
 {
     const FleetPtr fleet = m_parts.fleet();
-    BATON_CHECK(runRebuildHooks(step, successor, tell));
-    if (!m_formerTag) { // otherwise the plan removes the tag once it has verified the copy
-        const Outcome untagged = storeTag(std::nullopt);
-        if (!untagged.applied())
-            return Error{
-                ErrorCode::Storage,
-                u"the hooks have succeeded, but the backend cannot record that: %1. Then: untag -i %2 -tag %3"_s.arg(
-                    untagged.message, step.target.toString(), kSkippedTag)};
-    }
-    if (isReplacedBetween(fleet->find(successor), m_parts.fleet()->find(successor)))
-        return Error{
+    m_parts.claims.noteRebuildHooks(m_uid, false);
+    Status done = runRebuildHooks(step, successor, tell);
+    // The plan removes the tag, too, but only once it has verified the copy.
+    if (done.ok() && !m_formerTag)
+        (void)storeTag(std::nullopt);
+    if (done.ok() && isReplacedBetween(fleet->find(successor), m_parts.fleet()->find(successor)))
+        done = Error{
             ErrorCode::Conflict,
             u"the hooks have succeeded, but %1 was replaced meanwhile. Unless RejoinOldMaster does it: rejoin -i %2"_s
                 .arg(successor.toString(), step.target.toString())};
-    return Done{};
+    m_parts.claims.noteRebuildHooks(m_uid, done.ok() ? std::optional(true) : std::nullopt);
+    return done;
 }
 
 Status ChangeDelegate::runRebuildHooks(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell)

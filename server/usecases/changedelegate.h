@@ -26,15 +26,17 @@ Status tryRebuildHooks(const HookRunner &hooks, const Plan &plan, const QString 
 class ChangeDelegate final : public PlanDelegate
 {
 public:
-    ChangeDelegate(const ChangeParts &parts, const Plan &plan, ServerJobs &jobs, const Policy &policy,
+    ChangeDelegate(const ChangeParts &parts, QString uid, const Plan &plan, ServerJobs &jobs, const Policy &policy,
                    const std::atomic<bool> &stopping)
         : m_parts(parts)
+        , m_uid(std::move(uid))
         , m_plan(plan)
         , m_jobs(jobs)
         , m_policy(policy)
         , m_stopping(stopping)
     {
     }
+    ~ChangeDelegate() override { m_parts.claims.noteRebuildHooks(m_uid, std::nullopt); }
     Status stillStands() override;
     void reached(const Execution &execution) override;
     Status runHooks(const Step &step) override;
@@ -49,6 +51,7 @@ public:
 
 private:
     Status saveOwnTransactions();
+    void noteInFailover(const QString &file);
     Status tagAsUnfinished();
     /// Sets the tag baton-skipped of the server that is rebuilt, or removes it.
     Outcome storeTag(const std::optional<QString> &value);
@@ -57,6 +60,7 @@ private:
     Status runRebuildHooks(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell);
 
     const ChangeParts &m_parts;
+    const QString m_uid;
     const Plan &m_plan;
     ServerJobs &m_jobs;
     const Policy &m_policy;

@@ -455,7 +455,7 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     const ServerPtr subject = m_parts.fleet()->find(plan.order.server);
     const bool wasLost = plan.order.command == kRejoinCommand && subject && isLostInRecovery(subject->marks);
     TakeoverEnd ended;
-    ChangeDelegate delegate(m_parts, plan, jobs, policy, m_stopping);
+    ChangeDelegate delegate(m_parts, uid, plan, jobs, policy, m_stopping);
     if (plan.successor.isValid())
         ended = replaceMaster(m_parts, jobs, uid, plan, policy, m_stopping, isConfirmed);
     else

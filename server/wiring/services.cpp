@@ -196,7 +196,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                    [this](bool hasBackend, bool leads) { tasks.tick(hasBackend, leads); },
                    [this] { return failoverTrials.refusing(); },
                    [this, host = self.host] { return importHistory(host); },
-                   [this] { return storesClusters(); }})
+                   [this] { return storesClusters(); },
+                   [this] { return planClaims.rebuildHooks(); }})
     , follower(backendSync, watch, events)
     , marking(database, decisionLog, clock, settings.of(marking, markingPolicy),
               [this](const Decision &decision, const AuditEntry &entry) { follower.decided(decision, entry); })

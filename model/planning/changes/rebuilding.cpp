@@ -275,11 +275,8 @@ void writeCopy(const Change &change, const ServerPtr &donor, const QString &lost
 void copySkippedTag(const Change &change, const Server &donor)
 {
     const bool inherits = hasSkipped(donor) && donor.instance.isReplica();
-    if (change.policy.hasHooksToRebuild) {
-        if (inherits == hasSkipped(*change.server) && !isPartlyRebuilt(*change.server))
-            return;
+    if (change.policy.hasHooksToRebuild)
         change.writer.stages().stage(QStringLiteral("Remember it"));
-    }
     change.writer.stages()
         .step(inherits ? StepKind::PutTag : StepKind::DeleteTag, change.server->key(),
               inherits ? skippedText(donor) : QStringLiteral("It can take over again."), OnFailure::Abort)

@@ -214,7 +214,14 @@ Status BackendSync::resumeLeft()
     if (blockersOf(AutoAction::PlanResumption, blockersAt({leads(), rules()->policy.noop})))
         return Done{};
     BATON_TRY(left, m_parts.plans.unfinished());
-    m_parts.resume(left);
+    const QMap<QString, bool> hooks = m_parts.leadership.state().rebuildHooks;
+    QList<UnfinishedPlan> due;
+    for (UnfinishedPlan one : left) {
+        one.haveRebuildHooksSucceeded = hooks.value(one.uid);
+        if (one.haveRebuildHooksSucceeded || !hooks.contains(one.uid))
+            due << one;
+    }
+    m_parts.resume(due);
     return Done{};
 }
 
@@ -380,7 +387,7 @@ void BackendSync::conclude(const Status &status)
     tell(facts);
     if (const FleetPtr fleet = m_parts.watch.fleet(); m_viewInterval.isDue(fleet->servers.size(), m_parts.clock.now()))
         m_view = serverViewOf(*fleet, m_parts.refusingServers());
-    m_parts.leadership.report({facts.healthy, m_view, rules()->commonSettings});
+    m_parts.leadership.report({facts.healthy, m_view, rules()->commonSettings, m_parts.rebuildHooks()});
     if (m_parts.discovers)
         m_parts.startTasks(status.ok(), facts.isLeader);
 }

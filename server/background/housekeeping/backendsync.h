@@ -53,6 +53,8 @@ struct BackendSyncParts {
     std::function<Result<bool>()> importHistory = [] { return false; };
     /// False for a shadow, and while a node is of version 0.10.0 or earlier. This node then keeps them in memory.
     std::function<bool()> storesClusters = [] { return true; };
+    /// See NodeReport::rebuildHooks.
+    std::function<QMap<QString, bool>()> rebuildHooks = [] { return QMap<QString, bool>(); };
 };
 
 /// Keeps the service and its backend in step: every second, on the store's thread, it renews the lease of the leader,

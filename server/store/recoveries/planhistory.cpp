@@ -103,7 +103,7 @@ Result<Promotion> PlanTable::promotionOver(const InstanceKey &master)
         if (one.oldMaster != master || !one.successful || !one.successor.isValid())
             continue;
         BATON_TRY(done, steps(one.uid));
-        return Promotion{one.successor, placeOfPromotion(done, one.successor)};
+        return Promotion{one.successor, placeOfPromotion(done, one.successor), one.uid};
     }
     return Promotion();
 }

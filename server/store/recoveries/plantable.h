@@ -24,9 +24,10 @@ Result<PlanState> parsePlanState(const QString &text);
 /// A plan that a process left open.
 struct UnfinishedPlan {
     QString uid;
-    Plan plan;               ///< the newest revision
-    QList<StepRecord> steps; ///< of all revisions, in the order they began
-    Recovery recovery;       ///< default-constructed when there is no such row (a plan made by hand)
+    Plan plan;                              ///< the newest revision
+    QList<StepRecord> steps;                ///< of all revisions, in the order they began
+    Recovery recovery;                      ///< default-constructed when there is no such row (a plan made by hand)
+    bool haveRebuildHooksSucceeded = false; ///< as the node that ran them says, which could not record that
 };
 
 /// The newest revision of a stored plan, without its content.

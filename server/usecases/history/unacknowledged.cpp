@@ -24,6 +24,10 @@ Result<UnacknowledgedRecovery> UnacknowledgedRecoveries::read(const Recovery &re
     BATON_TRY(log, RecoveryTable(m_database).auditLines(recovery.uid));
     for (const FailedHook &hook : failedHooks(log))
         found.failedHooks << hook.text;
+    for (const RecoveryAuditLine &line : log) {
+        if (line.message.startsWith(kSavedTransactionsNote))
+            found.savedIn = line.message.mid(kSavedTransactionsNote.size());
+    }
     return found;
 }
 
@@ -36,7 +40,7 @@ Result<QList<UnacknowledgedRecovery>> UnacknowledgedRecoveries::all(Wall now)
     QList<UnacknowledgedRecovery> faulty;
     for (const Recovery &recovery : std::as_const(recoveries)) {
         BATON_TRY(one, read(recovery));
-        if (recovery.end != Wall{} && recovery.end + kHooksMayRun < now)
+        if (recovery.end != Wall{} && recovery.end + kHooksMayRun < now && one.lostTransactions == 0)
             settled.insert(recovery.uid, one);
         if (one.lostTransactions != 0 || !one.failedHooks.isEmpty() || !one.hooksNotUndone.isEmpty())
             faulty << one;
