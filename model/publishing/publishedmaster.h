@@ -30,7 +30,7 @@ struct PublishedMaster {
     bool isMasterUnavailable = false;  ///< it is read-only, or does not respond
     QSet<InstanceKey> writableNames{}; ///< those of the writable servers other than the master
     QString masterIdentity{};          ///< `@@hostname:@@port (server_id N)`; empty while that is unknown
-    /// The names of each server other than the master that is drained, or whose undrain has not ended.
+    /// The names of each server other than the master that a drain or a rolling restart has taken out of service.
     QHash<InstanceKey, QSet<InstanceKey>> drainedNames{};
     friend bool operator==(const PublishedMaster &, const PublishedMaster &) = default;
 };

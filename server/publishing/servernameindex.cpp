@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/publishing/servernameindex.h"
 
+#include "model/publishing/readers.h"
 #include "model/topology/drainedservers.h"
 
 namespace baton {
@@ -56,7 +57,8 @@ void ServerNameIndex::addTo(PublishedMaster &entry, const FleetSnapshot &fleet) 
         entry.memberNames += namesOf(server->key());
         if (server->key() != entry.master && server->everSeen && !instance.readOnly)
             entry.writableNames += namesOf(server->key());
-        if (server->key() != entry.master && drainPhaseOf(*server) != DrainPhase::None)
+        const bool isRestarted = server->marks.tags.contains(kDrainedTag.toString());
+        if (server->key() != entry.master && (isRestarted || drainPhaseOf(*server) != DrainPhase::None))
             entry.drainedNames.insert(server->key(), namesOf(server->key()));
         if (server->key() == entry.master && !instance.reportedHost.isEmpty())
             entry.masterIdentity = QStringLiteral("%1:%2 (server_id %3)")
