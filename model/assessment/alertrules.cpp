@@ -106,7 +106,7 @@ constexpr auto kRules = std::to_array<AlertRule>({
     {u"not-protected", {&kDurability, kShort, Critical, {}, Consent}, Always, u"alone"},
     {u"not-protected", {&kDurability, kShort, Warning, {}, Consent}, Always, u"unconfirmed"},
     {u"not-protected", {&kDurability, kShort, Warning}},
-    {u"failover-blocked", {&kDurability, kShort, Warning, {}, Consent}, Always, u"no-candidate"},
+    {u"failover-blocked", {&kDurability, kShort, Warning, {}, Consent, u"no replica can take over from %1"}, Always, u"no-candidate"},
     // The fleet. The failure of one proxy or host concerns many clusters.
     {u"wrong-route", {&kRoute, kLong, Warning, u"wrong-route"}},
     {u"drain-not-safe", {&kDrain, kLong}, Always, u"unsafe"},

@@ -41,6 +41,7 @@ struct AlertRule {
         QStringView
             name{}; ///< the `code` of an alert.problem, or the `reason` of another; if empty, the problem's last argument
         Silence silence = Silence::Downtime;
+        QStringView title{}; ///< if that of the kind does not fit
     };
 
     QStringView problem;

@@ -45,9 +45,9 @@ QList<InstanceKey> serversInPlan(const Plan &plan)
 
 bool isNeverExcused(const ClusterProblem &problem)
 {
-    static const QList<QStringView> kCodes{u"split-brain",        u"old-master-writable", u"old-master-commits-wait",
-                                           u"lost-transactions",  u"hook-failed",         u"hooks-not-undone",
-                                           u"backend-unavailable"};
+    static const QList<QStringView> kCodes{u"split-brain",         u"old-master-writable", u"old-master-commits-wait",
+                                           u"lost-transactions",   u"hook-failed",         u"hooks-not-undone",
+                                           u"backend-unavailable", u"drain-overdue"};
     return kCodes.contains(problem.what.code);
 }
 

@@ -178,7 +178,8 @@ QString titleOfAlert(const QList<AlertCause> &causes)
                 + cause.problem->what.args.value(0);
     return subjects.size() > 1 && !first.kind().titleOfMany.isEmpty()
         ? withArguments(first.kind().titleOfMany, {QString::number(subjects.size())})
-        : withArguments(first.kind().title, {subjectOfAlert(first), first.name()});
+        : withArguments(first.rule->alert.title.isEmpty() ? first.kind().title : first.rule->alert.title,
+                        {subjectOfAlert(first), first.name()});
 }
 
 WantedAlert alertFor(const QList<AlertCause> &causes, const QList<Assessment> &all)

@@ -17,7 +17,7 @@ constexpr QStringView kRecoveryAlert = u"alert.recovery";
 bool isSameAlert(const QJsonObject &a, const QJsonObject &b)
 {
     return a[u"title"] == b[u"title"] && a[u"uid"] == b[u"uid"] && a[u"severity"] == b[u"severity"]
-        && a[u"saved"] == b[u"saved"] && a[u"reason"] == b[u"reason"];
+        && a[u"saved"] == b[u"saved"] && a[u"reason"] == b[u"reason"] && a[u"command"] == b[u"command"];
 }
 
 /// Receivers identify an alert by cluster and severity too. So the cluster keeps its name, and a new severity resolves the alert first.
