@@ -182,12 +182,14 @@ baton_joined(baton_assessment assessment
     assessment/blockerrules.cpp
     assessment/explainedrepairs.cpp
     assessment/explaining.cpp
+    assessment/figures.cpp
     assessment/findingrules.cpp
     assessment/masterrules.cpp
     assessment/planrules.cpp
     assessment/preview.cpp
     assessment/replicationtrouble.cpp
     assessment/serverrules.cpp
+    assessment/serververdicts.cpp
     assessment/wantedalerts.cpp
     assessment/wording.cpp)
 baton_joined(baton_drains drains

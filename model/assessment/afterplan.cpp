@@ -4,6 +4,7 @@
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
 #include "model/durability/masterchange.h"
+#include "model/membership/relatives.h"
 #include <algorithm>
 
 namespace baton {
@@ -197,7 +198,10 @@ void placeServers(ServersByKey &servers)
 ClusterPtr clusterChangedBy(const Plan &plan, const FleetSnapshot &fleet)
 {
     const InstanceKey destination = plan.moves.isEmpty() ? InstanceKey() : plan.moves.last().to;
-    for (const InstanceKey &key : {plan.oldMaster, destination, plan.order.server}) {
+    // The remedy for a split brain leaves the cluster to the other master.
+    const InstanceKey remaining =
+        plan.order.command == u"set-read-only" ? otherWriterBeside(fleet, plan.order.server) : InstanceKey();
+    for (const InstanceKey &key : {plan.oldMaster, destination, remaining, plan.order.server}) {
         if (ClusterPtr cluster = fleet.clusterOf(key); cluster && cluster->master())
             return cluster;
     }
@@ -226,7 +230,9 @@ FleetSnapshot fleetAfter(const Plan &plan, const Cluster &cluster, const FleetSn
     for (const ServerPtr &server : std::as_const(tree.servers))
         after.servers.insert(server->key(), server);
     tree.servers.removeIf([&tree](const ServerPtr &one) { return one->clusterName != tree.name; });
-    tree.otherMasters.removeIf([&tree](const InstanceKey &other) { return tree.find(other) != nullptr; });
+    tree.otherMasters.removeIf([&](const InstanceKey &other) {
+        return tree.find(other) || (servers.contains(other) && servers[other].instance.readOnly);
+    });
     tree.relatives.removeIf([&after](const ServerPtr &other) { return after.servers.contains(other->key()); });
     tree.record = nullptr; // the plan may end its epoch
     after.clusters.insert(tree.name, std::make_shared<const Cluster>(tree));

@@ -81,16 +81,18 @@ static QList<ClusterProblem> recordedProblems(const Cluster &cluster, const Open
         AdvisedCommand acknowledge = rules::acknowledgeCommand(cluster);
         if (recovery.clusterAlias != acknowledge.cluster) // that command would not find it
             acknowledge = {u"ack-instance-recoveries"_s, failed, {}, acknowledge.options};
-        const auto add = [&](QStringView code, const QString &detail, QStringView action) {
+        const auto add = [&](QStringView code, const QString &detail, const Wording &action) {
             problems.append(
-                {ClusterState::Warning, {code, {failed.toString(), detail}}, {failed}, {action}, {acknowledge}});
+                {ClusterState::Warning, {code, {failed.toString(), detail}}, {failed}, action, {acknowledge}});
         };
         if (recovery.lostTransactions != 0)
-            add(u"lost-transactions", transactionsText(recovery.lostTransactions), u"recover-rows");
+            add(u"lost-transactions", transactionsText(recovery.lostTransactions),
+                recovery.savedIn.isEmpty() ? Wording{u"recover-rows"}
+                                           : Wording{u"recover-saved-rows", {recovery.savedIn}});
         for (const QString &hook : recovery.failedHooks)
-            add(u"hook-failed", hook, u"replace-hook");
+            add(u"hook-failed", hook, {u"replace-hook"});
         if (!recovery.hooksNotUndone.isEmpty())
-            add(u"hooks-not-undone", recovery.hooksNotUndone.join(u", "), u"undo-hooks");
+            add(u"hooks-not-undone", recovery.hooksNotUndone.join(u", "), {u"undo-hooks"});
     }
     for (const auto &[id, line] : history.pausedJobs.asKeyValueRange()) {
         const AdvisedCommand resume{u"resume-job"_s, {}, {}, {{u"job"_s, QString::number(id)}}};
@@ -148,6 +150,8 @@ static void addUnsortedProblems(const Explanation &told, const Result<OpenItems>
     } else if (const std::optional<ClusterProblem> unfinished = rules::unfinishedPromotion(told)) {
         assessment.problems << *unfinished << recordedProblems(*told.cluster, history.valueOr({}));
         assessment.effects = routeProblems(told) + told.drainProblems;
+        for (const ServerPtr &server : told.cluster->servers)
+            assessment.hidden << server->key();
     } else if (const std::optional<ClusterProblem> lone = rules::loneServerProblem(told)) {
         assessment.problems << *lone;
         assessment.effects = routeProblems(told) + told.drainProblems;
@@ -232,6 +236,10 @@ Assessment assess(const Explanation &told, const Result<OpenItems> &history)
     // To a node without a quorum, a cut link looks like the loss of the other nodes.
     if (told.lacksQuorum && !assessment.problems.isEmpty() && told.server && !told.server->instance.belongsToGroup())
         assessment.problems.prepend({assessment.state(), {u"no-quorum"}, {}, {u"check-other-nodes"}});
+    if (told.ofCluster) {
+        assessment.servers = rules::serverVerdicts(told, assessment);
+        assessment.figures = rules::figuresOf(told, assessment);
+    }
     return assessment;
 }
 

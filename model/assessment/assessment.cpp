@@ -37,6 +37,42 @@ QJsonObject clusterProblemJson(const ClusterProblem &problem)
     return json;
 }
 
+QString stateOrNotice(const std::optional<ClusterState> &state)
+{
+    return state ? toString(*state) : u"notice"_s;
+}
+
+/// Labels and figures are no sentences.
+QJsonValue labelJson(const Wording &label)
+{
+    QJsonObject json = wordingJson(label).toObject();
+    json.insert(u"text", toClause(label));
+    return label.code.isEmpty() ? QJsonValue() : json;
+}
+
+QJsonArray serverVerdictsJson(const Assessment &assessment)
+{
+    QJsonArray servers;
+    for (const auto &[key, verdict] : assessment.servers.asKeyValueRange())
+        servers << QJsonObject{{u"server"_s, key.toString()},
+                               {u"state"_s, stateOrNotice(verdict.state)},
+                               {u"label"_s, labelJson(verdict.label)},
+                               {u"problems"_s, arrayOf(verdict.problems, [](qsizetype place) { return int(place); })},
+                               {u"roles"_s, arrayOf(verdict.roles, [](QStringView role) { return role.toString(); })}};
+    return servers;
+}
+
+QJsonObject figuresJson(const Assessment &assessment)
+{
+    QJsonObject figures;
+    for (const auto &[name, figure] : assessment.figures.asKeyValueRange()) {
+        QJsonObject json = labelJson(figure.what).toObject();
+        json.insert(u"state", stateOrNotice(figure.state));
+        figures.insert(name, json);
+    }
+    return figures;
+}
+
 QJsonObject nextStepJson(const ClusterProblem &problem)
 {
     QStringList lines;
@@ -81,6 +117,8 @@ QJsonObject toJson(const Assessment &assessment)
             {u"alias"_s, assessment.alias},
             {u"detached"_s, arrayOf(assessment.detached, detachedJson)},
             {u"state"_s, toString(assessment.state())},
+            {u"servers"_s, serverVerdictsJson(assessment)},
+            {u"figures"_s, figuresJson(assessment)},
             {u"problems"_s, arrayOf(assessment.problems, clusterProblemJson)}};
 }
 

@@ -49,6 +49,23 @@ struct ClusterProblem {
     bool operator==(const ClusterProblem &) const = default;
 };
 
+/// What a client shows on a server's card. A server without a verdict works, and has no part but to replicate.
+struct ServerVerdict {
+    /// That of its own worst problem. No value for a server that does not work, if that is no problem or follows from another server's.
+    std::optional<ClusterState> state = ClusterState::Ok;
+    Wording label{};             ///< a few words on that problem
+    QList<qsizetype> problems{}; ///< the places of all problems that name it
+    QList<QStringView> roles{};  ///< api.md lists them
+    bool operator==(const ServerVerdict &) const = default;
+};
+
+/// A few words on one aspect of a cluster.
+struct Figure {
+    std::optional<ClusterState> state{}; ///< no value if it is neither good nor a problem
+    Wording what{};
+    bool operator==(const Figure &) const = default;
+};
+
 /// The verdict on a cluster, or on one server. Clients show it, and add no judgement.
 struct Assessment {
     /// A server that belongs to the cluster, and is outside its tree.
@@ -67,6 +84,9 @@ struct Assessment {
     QList<ClusterProblem> effects{};
     /// The servers that may have further problems, which a graver one hides. Their alerts are not resolved meanwhile.
     QSet<InstanceKey> hidden{};
+    /// These two only for a cluster as a whole.
+    QMap<InstanceKey, ServerVerdict> servers{};
+    QMap<QStringView, Figure> figures{}; ///< `writes`, `protection`, `lag` and `nextMaster`
 
     bool operator==(const Assessment &) const = default;
     ClusterState state() const { return problems.isEmpty() ? ClusterState::Ok : problems.first().severity; }

@@ -201,20 +201,25 @@ Explanation explainWithStrays(const ClusterPtr &cluster, const QList<ServerPtr> 
 
 } // namespace
 
-FleetFacts fleetFactsOf(const FleetPtr &fleet, const Policy &policy, Mono now)
+const NodeFacts &healthyLeader()
 {
     static const NodeFacts leader = [] {
         NodeFacts node;
         node.healthy = node.isLeader = true;
         return node;
     }();
+    return leader;
+}
+
+FleetFacts fleetFactsOf(const FleetPtr &fleet, const Policy &policy, Mono now)
+{
     const auto findings = [&policy, now](const Cluster &cluster) {
         QList<FindingView> views;
         for (const Finding &finding : analyze(cluster, {policy, {}}, now))
             views.append({finding, admit(finding, {}, policy, now)});
         return views;
     };
-    FleetFacts all{fleet, leader, std::make_shared<const Policy>(policy), findings};
+    FleetFacts all{fleet, healthyLeader(), std::make_shared<const Policy>(policy), findings};
     for (const ClusterPtr &cluster : fleet->clusters) {
         if (const std::optional<Readiness> readiness = readinessOf(*cluster, {}, policy, now))
             all.readiness.insert(cluster->name, *readiness);

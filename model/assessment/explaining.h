@@ -106,6 +106,7 @@ struct FleetFacts {
     QHash<InstanceKey, QString> failingRepairs{};          ///< what goes wrong on each server; likewise
 };
 
+const NodeFacts &healthyLeader();
 /// As a healthy leader would see that fleet, without a memory of earlier probes. For previews and the console's demonstration.
 FleetFacts fleetFactsOf(const FleetPtr &fleet, const Policy &policy, Mono now);
 

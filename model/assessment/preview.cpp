@@ -7,6 +7,7 @@
 #include "model/durability/lastcommit.h"
 #include "model/membership/relatives.h"
 #include "model/planning/changes/rebuilding.h"
+#include "model/topology/drainedservers.h"
 #include <algorithm>
 
 namespace baton {
@@ -61,9 +62,14 @@ bool isSameProblem(const ClusterProblem &one, const Judged &before, const Cluste
         && (one.what.args.size() < 2 || one.what.args.last() == other.what.args.last());
 }
 
-Assessment addedProblems(const Judged &before, const Judged &after)
+Assessment addedProblems(const Plan &plan, const Judged &before, const Judged &after)
 {
     Assessment added;
+    if (plan.knownLoss > 0)
+        added.problems.append({ClusterState::Warning, {u"transactions-lost", {transactionsText(plan.knownLoss)}}});
+    else if (rules::mayLoseRows(plan))
+        added.problems.append(
+            {ClusterState::Warning, {u"transactions-at-risk", {plan.unknownLoss.value_or(QString())}}});
     if (addsWriter(before, after))
         added.problems.append({ClusterState::Failed, {u"two-writers", {serverNames(after.writers)}}, after.writers});
     for (const ClusterProblem &problem : after.assessment.problems) {
@@ -79,10 +85,19 @@ Assessment addedProblems(const Judged &before, const Judged &after)
             added.problems.append(
                 {ClusterState::Warning, {u"leaves-cluster", {server->key().toString()}}, {server->key()}});
     }
+    for (const Move &move : plan.moves) {
+        const ServerPtr moved = after.cluster->find(move.server), source = after.cluster->find(move.to);
+        if (moved && source && moved->instance.replication.master == move.to && isInDrain(*source)
+            && !isInDrain(*moved))
+            added.problems.append({ClusterState::Warning,
+                                   {u"below-drained", {move.server.toString(), move.to.toString()}},
+                                   {move.server}});
+    }
+    std::ranges::stable_sort(added.problems, {}, &ClusterProblem::severity);
     return added;
 }
 
-QJsonObject afterwardsJson(const Judged &before, const Judged &after)
+QJsonObject afterwardsJson(const Plan &plan, const Wording &danger, const Judged &before, const Judged &after)
 {
     QJsonArray servers;
     for (const ServerPtr &server : after.cluster->servers) {
@@ -98,7 +113,11 @@ QJsonObject afterwardsJson(const Judged &before, const Judged &after)
     if (after.protection && after.protection->isWanted() && !addsWriter(before, after))
         protection =
             after.isProtected() ? Wording{u"protected", {toString(after.protection->policy)}} : Wording{u"unprotected"};
-    return {{u"problems"_s, toJson(addedProblems(before, after)).value(u"problems")},
+    const Assessment added = addedProblems(plan, before, after);
+    const bool isHarmless = added.problems.isEmpty() && plan.warnings.isEmpty()
+        && (danger.code.isEmpty() || (plan.isSwitch() && danger.code == u"stops-writes"));
+    return {{u"problems"_s, toJson(added).value(u"problems")},
+            {u"allClear"_s, wordingJson(isHarmless ? Wording{u"no-new-problem"} : Wording())},
             {u"protection"_s, wordingJson(protection)},
             {u"servers"_s, servers}};
 }
@@ -146,7 +165,8 @@ QJsonObject previewJson(const Plan &plan, const FleetSnapshot &fleet, const Poli
     json.insert(u"danger", dangerJson(danger, danger.code == u"destroys" ? plan.order.server.toString() : title));
     // The backend's rows lack what a durability policy is judged by.
     json.insert(u"afterwards",
-                cluster && !isKnownOnlyFromBackend(*cluster->master()) ? afterwardsJson(before, after) : QJsonValue());
+                cluster && !isKnownOnlyFromBackend(*cluster->master()) ? afterwardsJson(plan, danger, before, after)
+                                                                       : QJsonValue());
     return json;
 }
 

@@ -33,6 +33,10 @@ std::optional<ClusterProblem> masterInDoubt(const Cluster &cluster);
 /// Puts a running plan in the place of the problems that it causes or is about to end.
 void addPlan(const Explanation &told, const PlanInProgress &running, Assessment &assessment);
 
+/// Both need the final list of problems, and the figures need the servers' verdicts.
+QMap<InstanceKey, ServerVerdict> serverVerdicts(const Explanation &told, const Assessment &assessment);
+QMap<QStringView, Figure> figuresOf(const Explanation &told, const Assessment &assessment);
+
 /// For a replica outside its tree: it was detached or reset, and not by a failover.
 bool isDetachedByHand(const Server &server);
 /// The alias, or else the name.

@@ -12,12 +12,7 @@ using namespace Qt::StringLiterals;
 /// Without analysis results, which concern a server's source or its replicas. The result must not outlive the arguments.
 static FleetFacts factsOfSingleServers(const FleetSnapshot &fleet, const Policy &policy)
 {
-    static const NodeFacts leader = [] {
-        NodeFacts node;
-        node.healthy = node.isLeader = true;
-        return node;
-    }();
-    return {FleetPtr(FleetPtr(), &fleet), leader, std::shared_ptr<const Policy>(FleetPtr(), &policy),
+    return {FleetPtr(FleetPtr(), &fleet), healthyLeader(), std::shared_ptr<const Policy>(FleetPtr(), &policy),
             [](const Cluster &) { return QList<FindingView>(); }};
 }
 

@@ -100,6 +100,14 @@ QList<ServerPtr> writableOldMasters(const Cluster &tree)
     return found;
 }
 
+InstanceKey otherWriterBeside(const FleetSnapshot &fleet, const InstanceKey &server)
+{
+    const ClusterPtr tree = fleet.clusterOf(server);
+    QList<InstanceKey> others = tree ? otherWriters(*tree) : QList<InstanceKey>();
+    others.removeAll(server);
+    return others.value(0);
+}
+
 QList<InstanceKey> otherWriters(const Cluster &tree)
 {
     QList<InstanceKey> keys;

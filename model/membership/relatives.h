@@ -38,5 +38,7 @@ QList<ServerPtr> writableOldMasters(const Cluster &tree);
 
 /// Those of them that respond, and Cluster::otherMasters.
 QList<InstanceKey> otherWriters(const Cluster &tree);
+/// In a split brain: another writable master of that server's cluster. Otherwise invalid.
+InstanceKey otherWriterBeside(const FleetSnapshot &fleet, const InstanceKey &server);
 
 } // namespace baton

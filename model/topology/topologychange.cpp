@@ -86,9 +86,19 @@ QList<TopologyChange> newestChanges(const QList<TopologyChange> &changes, qsizet
     return kept;
 }
 
+/// The history has no downtimes, so a server counts as it would without one.
+static QString severityOf(const TopologyChange &change)
+{
+    if (change.state == PastState::Ok || change.state == PastState::Gone)
+        return QStringLiteral("ok");
+    const bool tookWrites = !change.master.isValid() && !change.readOnly;
+    return tookWrites ? QStringLiteral("failed") : QStringLiteral("warning");
+}
+
 QJsonObject toJson(const TopologyChange &change)
 {
-    return {{QStringLiteral("at"), toIsoText(change.since)},
+    return {{QStringLiteral("severity"), severityOf(change)},
+            {QStringLiteral("at"), toIsoText(change.since)},
             {QStringLiteral("server"), change.key.toString()},
             {QStringLiteral("master"), change.master.isValid() ? change.master.toString() : QString()},
             {QStringLiteral("state"), toString(change.state)},

@@ -42,7 +42,7 @@ PastTopology topologyAt(const QList<TopologyChange> &changes, Wall moment);
 /// The newest `most` changes, after what they need of the older ones: the last change of each server that was not gone.
 QList<TopologyChange> newestChanges(const QList<TopologyChange> &changes, qsizetype most);
 
-/// `{"at","server","master","state","readOnly"}`. Reading is lenient: the key of a change that cannot be used is invalid.
+/// `{"at","server","master","state","severity","readOnly"}`. Reading is lenient: the key of a change that cannot be used is invalid.
 QJsonObject toJson(const TopologyChange &change);
 TopologyChange topologyChangeFrom(const QJsonObject &json);
 

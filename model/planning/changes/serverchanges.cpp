@@ -363,7 +363,12 @@ Status makeReadOnly(const Change &change)
     only(change, QStringLiteral("Stop writes"), StepKind::SetReadOnly,
          QStringLiteral("The operator requested this change."))
         .text = change.order.value == kWithSuperReadOnly ? kWithSuperReadOnly : QString();
-    if (!change.server->instance.isReplica() && !change.server->instance.readOnly) {
+    if (change.server->instance.isReplica() || change.server->instance.readOnly)
+        return Done{};
+    if (const InstanceKey other = otherWriterBeside(change.fleet, change.server->key()); other.isValid()) {
+        change.writer.plan().warn(u"other-master-stays", QStringLiteral("applications can then write only to %1"),
+                                  {other.toString()});
+    } else {
         change.writer.plan().outage = kUntilEnded;
         change.writer.plan().warn(
             u"stops-writes", QStringLiteral("nobody can write until somebody allows it again: set-writeable -i %1"),
