@@ -16,6 +16,7 @@
 namespace baton {
 
 static constexpr QStringView kHoldName = u"'baton: holds writers'";
+static constexpr int kLockWaitTimeout = 1205;
 
 bool isReadOnly(const Instance &instance, const Policy &policy)
 {
@@ -24,14 +25,16 @@ bool isReadOnly(const Instance &instance, const Policy &policy)
 
 /// Writes MariaDB's own tables to disk while clients still write. Locking all tables, as holdWriters() does, would do that
 /// first: done beforehand, the lock takes a fraction of a millisecond instead of 20 ms and more. (Measured on 10.11.)
-static void writeTablesOut(ServerJob &job)
+/// Returns whether that has waited in vain, as it does for LOCK TABLES and for a running backup.
+static bool writeTablesOut(ServerJob &job)
 {
     if (!job.instance.version.isMariaDb())
-        return;
+        return false;
     const QString patience = QStringLiteral("SET SESSION lock_wait_timeout = ");
-    (void)job.link.execute(patience + QStringLiteral("1; BACKUP STAGE START; BACKUP STAGE FLUSH"));
+    const Status written = job.link.execute(patience + QStringLiteral("1; BACKUP STAGE START; BACKUP STAGE FLUSH"));
     (void)job.link.execute(QStringLiteral("BACKUP STAGE END"));
     (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
+    return !written.ok() && written.error().native == kLockWaitTimeout;
 }
 
 /// `pattern` has %1 for the server, and %2 for the sessions. The reason's third argument is a session that an operator may kill.
@@ -39,27 +42,6 @@ static Error blockedBySessions(const QString &pattern, const InstanceKey &server
 {
     const QString id = sessions.killable.isEmpty() ? QString() : QString::number(sessions.killable.first());
     return cannotPlan(u"blocked-by-session", pattern, {server.toString(), nameSessions(sessions.texts), id});
-}
-
-StepOutcome awaitWriters(ServerJob &job, const Clock &clock, Deadline deadline)
-{
-    while (true) {
-        const Result<BlockingSessions> writers = writersInTheWay(job.link, job.instance.version);
-        if (!writers.ok())
-            return failed(writers.error());
-        if (writers->texts.isEmpty()) {
-            constexpr Duration kLongest = 3s;
-            if (!deadline.passed(clock.now() + kLongest))
-                writeTablesOut(job);
-            return {Done{}, QStringLiteral("no session's work would be interrupted")};
-        }
-        constexpr Duration kLook = 500ms; // what another look may take
-        if (deadline.passed(clock.now() + kLook))
-            return failed(blockedBySessions(
-                QStringLiteral("%1 is in use: %2. Wait, or run the statement in parentheses, and try again"),
-                job.instance.key, *writers));
-        std::this_thread::sleep_for(100ms);
-    }
 }
 
 /// The statements give up after a second, the shortest time that servers allow, because no client can write while they wait for a lock.
@@ -73,9 +55,41 @@ static Status executeImpatiently(ServerJob &job, const QString &statements)
     return done;
 }
 
+/// MariaDB does not show LOCK TABLES, so this tries the lock that read_only needs. A backup does not block that one.
+static bool hasLockedTables(ServerJob &job)
+{
+    if (!writeTablesOut(job))
+        return false;
+    const Status locked = executeImpatiently(job, QStringLiteral("FLUSH TABLES WITH READ LOCK; UNLOCK TABLES"));
+    return !locked.ok() && locked.error().native == kLockWaitTimeout;
+}
+
+StepOutcome awaitWriters(ServerJob &job, const Clock &clock, Deadline deadline)
+{
+    const auto inUse = [&job](const BlockingSessions &sessions) {
+        return failed(blockedBySessions(
+            QStringLiteral("%1 is in use: %2. Wait, or run the statement in parentheses, and try again"),
+            job.instance.key, sessions));
+    };
+    while (true) {
+        const Result<BlockingSessions> writers = writersInTheWay(job.link, job.instance.version);
+        if (!writers.ok())
+            return failed(writers.error());
+        if (writers->texts.isEmpty()) {
+            constexpr Duration kLongest = 3s;
+            if (!deadline.passed(clock.now() + kLongest) && hasLockedTables(job))
+                return inUse(whoHoldsLocks(job.link, job.instance.version));
+            return {Done{}, QStringLiteral("no session's work would be interrupted")};
+        }
+        constexpr Duration kLook = 500ms; // what another look may take
+        if (deadline.passed(clock.now() + kLook))
+            return inUse(*writers);
+        std::this_thread::sleep_for(100ms);
+    }
+}
+
 static StepOutcome outcomeOfReadOnly(ServerJob &job, const Status &done)
 {
-    constexpr int kLockWaitTimeout = 1205;
     if (done.ok() || done.error().native != kLockWaitTimeout)
         return ended(done, QStringLiteral("made read-only"));
     return failed(blockedBySessions(QStringLiteral("%1 accepts writes as before, because a session holds a lock: %2"),

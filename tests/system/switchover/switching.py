@@ -223,6 +223,22 @@ class InTheWay(Switcher):
     def named(self, work: str) -> None:
         self.wait(lambda: work in str(self.move(AUTO, "n1", "n2", "?plan=1")["Details"]["warnings"]), 15, f"the plan names {work}")
 
+    def test_locked_tables_stop_it_before_the_first_hook_and_a_backup_does_not(self):
+        if self.kind.name in ("mysql56", "mysql57"):
+            self.skipTest("this server shows LOCK TABLES only to SET read_only")
+        hooked = self.baton.folder / "hooked"
+        self.baton.restart(PreGracefulTakeoverProcesses=[f"touch {hooked}"])
+        self.baton.wait_discovered("n1", self.nodes)
+        with servers.root_session(self.sb.master) as session:
+            session("LOCK TABLES test_baton.acknowledged WRITE")
+            self.assertRegex(self.refused(AUTO, "n1", "n2"), "is in use: .*session [0-9]+ of root@localhost")
+            self.assertFalse(hooked.exists())
+            session("UNLOCK TABLES")
+            if self.kind.family == "mariadb":
+                session("BACKUP STAGE START")
+            self.move(AUTO, "n1", "n2")
+        self.assert_master("n2")
+
     def test_changes_of_tables_and_prepared_transactions_are_named(self):
         with servers.root_session(self.sb.master) as reader, servers.root_session(self.sb.master) as changer, \
                 concurrent.futures.ThreadPoolExecutor(1) as people:
