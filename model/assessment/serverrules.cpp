@@ -283,6 +283,7 @@ void addStrays(const Explanation &told, Found &found)
         const InstanceKey &source = one.server->instance.replication.master;
         const auto isSource = [&source](const Explanation::Stray &other) { return other.server->key() == source; };
         if (std::ranges::any_of(told.lostReplicas, isSource)
+            || (isExcusedByDrain(*one.server) && !one.server->observation.valid())
             || (isDetachedByHand(*one.server) && told.silenced.contains(one.server->key())))
             continue;
         found.missingReplicas << lostReplicaProblem(told, one);

@@ -242,6 +242,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"drain-alone", u"Afterwards %1 commits alone. The cluster is not protected, and Baton does not replace its master."},
     {u"drain-no-candidate", u"Afterwards no replica could take over from %1."},
     {u"drain-unhealthy", u"The drain does not count on %1. %2"},
+    {u"drain-writable", u"The drain does not count on %1, which is a writable replica."},
     {u"drain-downtime", u"The drain does not count on %1, which is in a downtime of %2 (%3)."},
     {u"drain-one-host", u"Afterwards only replicas on the host of %1 acknowledge, so Baton cannot fail over if that one is lost."},
     {u"drain-one-environment", u"Afterwards only replicas in the environment of %1 acknowledge, so Baton cannot fail over if that one is lost."},

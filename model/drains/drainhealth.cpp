@@ -30,13 +30,15 @@ QMap<InstanceKey, Wording> unreliableServers(const ClusterPtr &cluster, const Fl
             notes.insert(key, {u"drain-downtime", {key.toString(), downtime->owner, downtime->reason}});
         else if (!verdict.problems.isEmpty())
             notes.insert(key, {u"drain-unhealthy", {key.toString(), toText(verdict.problems.first().what)}});
+        else if (!server->instance.readOnly && !server->instance.isBinlogServer()) // only the analysis reports that
+            notes.insert(key, {u"drain-writable", {key.toString()}});
     }
     return notes;
 }
 
 bool namesUnreliableServer(const Wording &note)
 {
-    return note.code == u"drain-downtime" || note.code == u"drain-unhealthy";
+    return note.code == u"drain-downtime" || note.code == u"drain-unhealthy" || note.code == u"drain-writable";
 }
 
 std::optional<Explanation::Repair> pendingRepairOf(const ServerPtr &server, const FleetSnapshot &fleet,

@@ -27,6 +27,9 @@ struct DrainView {
     std::function<bool(const Cluster &, const InstanceKey &)> isReader = [](const Cluster &, const InstanceKey &) {
         return false;
     };
+    /// Why a proxy would send no reads to the server although it is a reader; empty if all would.
+    std::function<QString(const Cluster &, const InstanceKey &)> obstacleToReads =
+        [](const Cluster &, const InstanceKey &) { return QString(); };
     /// A hook that has failed since then, when that master was replaced; empty if none has.
     std::function<Result<QString>(const InstanceKey &, Wall)> failedHook = [](const InstanceKey &, Wall) {
         return QString();

@@ -94,6 +94,8 @@ Wording awaitService(const Cluster &cluster, const Server &server, const DrainVi
         return {u"undrain-writable", name};
     const bool mayRead = view.rules.publishesReaders && server.key() != master->key()
         && !isExcludedFromReads(cluster, server, {view.rules.policy.reasonableLagSeconds});
+    if (const QString obstacle = mayRead ? view.obstacleToReads(cluster, server.key()) : QString(); !obstacle.isEmpty())
+        return {u"remedy", {obstacle}};
     return mayRead && !view.isReader(cluster, server.key()) ? Wording{u"undrain-reader", name} : Wording();
 }
 

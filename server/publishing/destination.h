@@ -58,6 +58,8 @@ public:
     virtual Status checkTraffic(const PublishedMaster & /*entry*/) { return Done{}; }
     /// Fails if it still sends new traffic to that server of `drainedNames`. To be called when checkTraffic() is.
     virtual Status checkDrained(const PublishedMaster & /*entry*/, const InstanceKey & /*server*/) { return Done{}; }
+    /// Fails if it would send no reads to that server of `drainedNames` even as a reader. To be called when checkTraffic() is.
+    virtual Status checkMayRead(const PublishedMaster & /*entry*/, const InstanceKey & /*server*/) { return Done{}; }
     /// Further destinations that only this one knows of: Consul's data centres.
     virtual Result<QList<DestinationSpec>> branches();
     /// Of a proxy that holds traffic. Without details, it leaves out what is expensive to find out.

@@ -80,13 +80,22 @@ Status DestinationSync::checkDrained(const QString &name, const InstanceKey &ser
         server, Error{ErrorCode::Timeout, QStringLiteral("it may still send traffic to %1").arg(server.toString())});
 }
 
+Status DestinationSync::checkMayRead(const QString &name, const InstanceKey &server) const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_mayRead.value(name).value(server, Done{});
+}
+
 void DestinationSync::noteDrained(Destination &destination, const PublishedMaster &entry)
 {
-    QHash<InstanceKey, Status> results;
-    for (const InstanceKey &server : entry.drainedNames.keys())
+    QHash<InstanceKey, Status> results, mayRead;
+    for (const InstanceKey &server : entry.drainedNames.keys()) {
         results.insert(server, destination.checkDrained(entry, server));
+        mayRead.insert(server, destination.checkMayRead(entry, server));
+    }
     const std::lock_guard lock(m_mutex);
     m_drained.insert(entry.name, results);
+    m_mayRead.insert(entry.name, mayRead);
 }
 
 void DestinationSync::noteAnswer(const PublishedMaster &entry, const Status &done)

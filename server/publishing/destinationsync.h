@@ -56,6 +56,8 @@ public:
     bool mayReadFrom(const QString &name, const InstanceKey &server) const;
     /// The last result of Destination::checkDrained() for that entry; an error too while there is none.
     Status checkDrained(const QString &name, const InstanceKey &server) const;
+    /// The last result of Destination::checkMayRead().
+    Status checkMayRead(const QString &name, const InstanceKey &server) const;
     /// Begins what the destructor waits for, so that several can end at the same time.
     void finish();
     /// Its own, then those of its branches.
@@ -94,7 +96,7 @@ private:
     PublishedMasters m_answered;      ///< what the destination last took or refused under each name
     QHash<QString, Error> m_refusals; ///< of those
     std::optional<Error> m_away;
-    QHash<QString, QHash<InstanceKey, Status>> m_drained; ///< by name: see checkDrained()
+    QHash<QString, QHash<InstanceKey, Status>> m_drained, m_mayRead; ///< by name: see the two checks
     std::map<QString, std::unique_ptr<DestinationSync>> m_branches;
     std::thread m_thread;
 };

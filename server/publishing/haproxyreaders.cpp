@@ -97,6 +97,26 @@ public:
         return entry.readers.isEmpty() || entry.isMasterUnavailable ? Done{} : checkGetsReads(listed, backend);
     }
 
+    Status checkMayRead(const PublishedMaster &entry, const InstanceKey &server) override
+    {
+        const QString backend = m_backends.value(entry.name);
+        const Result<HaProxySocket::Workers> workers = backend.isEmpty() ? Error{} : m_socket.workers();
+        if (!workers) // the writer's destination reports that
+            return Done{};
+        const QSet<InstanceKey> addresses = addressesOf({server}).valueOr({});
+        for (const HaProxyServer &one : m_socket.servers(workers->current, backend).valueOr({})) {
+            if (addresses.contains(one.address) && one.isInMaintenance())
+                return Error{ErrorCode::Conflict,
+                             u"backend %1 has %2 in maintenance; run \"set server %1/%3 state ready\" there"_s.arg(
+                                 backend, server.toString(), one.name)};
+            if (addresses.contains(one.address) && !one.isUsable)
+                return Error{
+                    ErrorCode::Conflict,
+                    u"backend %1 sends no reads to %2; look at its state and weight"_s.arg(backend, server.toString())};
+        }
+        return Done{};
+    }
+
 private:
     static bool hasUsable(const QList<HaProxyServer> &servers, const QSet<InstanceKey> &addresses)
     {

@@ -91,6 +91,9 @@ Status completeDrainView(Services &services, const QString &nodeHost, DrainView 
     view.isReader = [&publisher](const Cluster &cluster, const InstanceKey &key) {
         return !publisher.isDrained(cluster.master()->key(), key);
     };
+    view.obstacleToReads = [&publisher](const Cluster &cluster, const InstanceKey &key) {
+        return publisher.obstacleToReads(cluster, key);
+    };
     view.failedHook = [&services](const InstanceKey &master, Wall since) {
         return failedHookOf(services, master, since);
     };

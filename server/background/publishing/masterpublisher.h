@@ -70,6 +70,8 @@ public:
     /// Why a proxy or store may not lead to the cluster's present master yet, or still leads to a server that is being drained; empty if
     /// none does.
     QString pendingRoute(const Cluster &cluster) const;
+    /// Why a proxy would send no reads to that undrained server; empty if all would.
+    QString obstacleToReads(const Cluster &cluster, const InstanceKey &server) const;
     /// The proxies on these hosts may be switched off, so their state is neither reported nor waited for. They still get every change.
     void setDrainedHosts(const QStringList &hosts);
 

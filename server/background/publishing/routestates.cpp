@@ -77,6 +77,17 @@ QString MasterPublisher::pendingRoute(const Cluster &cluster) const
     return {};
 }
 
+QString MasterPublisher::obstacleToReads(const Cluster &cluster, const InstanceKey &server) const
+{
+    const std::lock_guard lock(m_mutex);
+    for (const auto &destination : m_destinations) {
+        const Status may = destination->checkMayRead(cluster.alias.isEmpty() ? cluster.name : cluster.alias, server);
+        if (!may && !isOnDrainedHost(*destination))
+            return QStringLiteral("%1: %2").arg(destination->spec().name, may.error().message);
+    }
+    return {};
+}
+
 void MasterPublisher::setDrainedHosts(const QStringList &hosts)
 {
     const std::lock_guard lock(m_mutex);

@@ -83,6 +83,7 @@ constexpr auto kDrainForecasts = std::to_array<DrainCase>({
     {"the last candidate", "main; drain-downtime b; drain-no-candidate m; needs consent", [](DrainedShop &s) { s.fleet.find(b).downtimed(); }},
     {"the other receives nothing", "main; drain-unhealthy b; drain-no-candidate m; needs consent",
      [](DrainedShop &s) { s.is(b).replication.ioThread = ThreadState::Other; }},
+    {"the other is writable", "main; drain-writable b; drain-no-candidate m; needs consent", [](DrainedShop &s) { s.is(b).readOnly = false; }},
     {"the other refuses clients", "main; drain-unhealthy b; drain-no-candidate m; needs consent", [](DrainedShop &s) { s.is(b).offlineMode = true; }},
     {"a third one is healthy", "main", [](DrainedShop &s) { s.is(b).offlineMode = true; s.add(c, m); }},
     {"the best candidate is not healthy", "main; m>b; drain-read-only m",

@@ -252,6 +252,8 @@ constexpr auto kUndrainWaits = std::to_array<DrainCase>({
     {"the master is still alone", "returning; [drain-awaits-protection]", [](DrainedShop &s) { s.protect(); s.record->phase = DurabilityPhase::Alone; }},
     {"it has errant transactions", "returning; [undrain-errant a]",
      [](DrainedShop &s) { s.formerNames << u"a:3306"_s; s.is(a).gtidErrant = upTo(1, ServerBuilder::uuid(2)); }},
+    {"a proxy has it in maintenance", "returning; [remedy MAINT]",
+     [](DrainedShop &s) { publishAsReader(s, true); s.view.obstacleToReads = [](const Cluster &, const InstanceKey &) { return u"MAINT"_s; }; }},
     {"it is no reader yet", "returning; [undrain-reader a]", [](DrainedShop &s) { publishAsReader(s, false); }},
     {"it is one", "ended; [done]", [](DrainedShop &s) { publishAsReader(s, true); }},
     {"its node is not back", "returning; undrain-node a; [done]", [](DrainedShop &s) { s.view.baton.nodes = {{{a}, a, false}}; }},

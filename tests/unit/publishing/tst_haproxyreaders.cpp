@@ -75,6 +75,9 @@ private Q_SLOTS:
         site.server(1).state = site.server(3).state = Site::kMaintenance;
         QCOMPARE(site.deliver({2, 3}), u"2"_s);
         QCOMPARE(site.server(1).state, Site::kMaintenance);
+        QVERIFY(site.destination->checkMayRead(site.entry, {u"10.0.0.2"_s, 3306}).ok());
+        QVERIFY(
+            site.destination->checkMayRead(site.entry, {u"10.0.0.3"_s, 3306}).error().message.contains(u"state ready"));
     }
 
     void nothingIsSentWithoutReadersOrForAnUnconfirmedMasterOrAnotherCluster()
