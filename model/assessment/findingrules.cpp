@@ -100,8 +100,10 @@ ClusterProblem findingProblem(const Cluster &cluster, const FindingView &view)
         problem.action = orUndrain(cluster, problem.action);
     if (!finding.facts.lastCheckValid && !finding.actionable && problem.action.code.isEmpty())
         problem.action = {u"start-server", {key.toString()}};
-    if (finding.code == AnalysisCode::WriteableReplica && finding.facts.writtenSince.isEmpty()
-        && finding.facts.countReplicas == 0) {
+    const bool isWritableReplica = finding.code == AnalysisCode::TwoWriteableMasters
+        ? finding.facts.hasHandedOver
+        : finding.code == AnalysisCode::WriteableReplica && finding.facts.writtenSince.isEmpty();
+    if (isWritableReplica && finding.facts.countReplicas == 0) {
         problem.action = {u"check-not-promoted"};
         problem.commands = {{u"set-read-only"_s, key}};
     }

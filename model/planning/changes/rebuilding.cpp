@@ -223,8 +223,8 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
             || !checkHasOwnTransactions(*change.server, master->instance).ok())
             return QString();
         plan.warn(u"rebuild-not-needed",
-                  QStringLiteral("%1 has nothing that %2 lacks, and can replicate from it as it is, unless the binary "
-                                 "logs that it needs are gone: rejoin -i %1 -d %2"),
+                  QStringLiteral("%1 has no transaction that %2 lacks. Unless its rows differ, or the binary "
+                                 "logs that it needs are gone, a rejoin is enough: rejoin -i %1 -d %2"),
                   {change.name(), master->key().toString()});
         return QString();
     }

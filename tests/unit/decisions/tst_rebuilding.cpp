@@ -184,10 +184,9 @@ private Q_SLOTS:
         const Result<Plan> plan = planned([](FleetBuilder &former) { former.find(m).gtids(upTo(100)); });
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(plan->knownLoss, 0);
-        QCOMPARE(
-            plan->warnings,
-            QStringList{u"m:3306 has nothing that a:3306 lacks, and can replicate from it as it is, unless the binary "
-                        "logs that it needs are gone: rejoin -i m:3306 -d a:3306"_s});
+        QCOMPARE(plan->warnings,
+                 QStringList{u"m:3306 has no transaction that a:3306 lacks. Unless its rows differ, or the binary "
+                             "logs that it needs are gone, a rejoin is enough: rejoin -i m:3306 -d a:3306"_s});
     }
 
     void whereThereAreHooksTheyDoIt()
