@@ -216,10 +216,17 @@ Status BackendSync::resumeLeft()
     BATON_TRY(left, m_parts.plans.unfinished());
     const QMap<QString, bool> hooks = m_parts.leadership.state().rebuildHooks;
     QList<UnfinishedPlan> due;
+    const QSet<QString> awaited = std::exchange(m_awaitedHooks, {});
     for (UnfinishedPlan one : left) {
         one.haveRebuildHooksSucceeded = hooks.value(one.uid);
-        if (one.haveRebuildHooksSucceeded || !hooks.contains(one.uid))
+        if (one.haveRebuildHooksSucceeded || !hooks.contains(one.uid)) {
             due << one;
+            continue;
+        }
+        m_awaitedHooks << one.uid;
+        if (!awaited.contains(one.uid))
+            logInfo(
+                QStringLiteral("\"%1\" waits for the rebuild hooks that a former leader runs.").arg(one.plan.summary));
     }
     m_parts.resume(due);
     return Done{};

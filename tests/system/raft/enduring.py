@@ -70,7 +70,8 @@ class InterruptedRebuild(electing.Interrupted):
     def has_its_own(self) -> bool:
         return bool(self.sb.master.sql("SHOW TABLES FROM test_baton LIKE 'only_here'"))
 
-    def test_a_rebuild_whose_leader_dies_leaves_the_server_alone_and_is_made_anew_by_the_next(self):
+    def old_master_to_rebuild(self):
+        """Returns it, its successor, and the path that rebuilds it."""
         old, path = self.sb.master, f"rebuild/{self.url('n1')}"
         with self.sb.writer(rate=50) as writer:
             _, successor = self.failed_over(self.sb.fault("n1", "kill9"), writer, 40)
@@ -79,6 +80,25 @@ class InterruptedRebuild(electing.Interrupted):
         with servers.root_session(old) as session:
             session("CREATE TABLE test_baton.only_here (id INT PRIMARY KEY)")
         self.wait(lambda: self.baton.client.raw(f"{path}?plan=1")[0] == 200, 30, "a rebuild can be planned")
+        return old, successor, path
+
+    def test_the_next_leader_finishes_a_rebuild_whose_hook_runs_on_the_former(self):
+        old, successor, path = self.old_master_to_rebuild()
+        with concurrent.futures.ThreadPoolExecutor(1) as pool:
+            self.follow_leader()
+            former = self.baton
+            asked = pool.submit(former.api, path, timeout=110)
+            self.wait(lambda: self.began.exists() or asked.done() and asked.result(), 30, "the copy begins")
+            self.baton = self.group.lead_by(self.group.others(former)[0])
+            self.wait(lambda: "waits for the rebuild hooks" in self.baton.log_text(), 40, "the leader finds the plan")
+            self.goes.touch()
+            asked.result()
+        self.assertEqual((self.settled().name, self.has_its_own()), (successor.name, False))
+        self.wait(lambda: servers.rows_of(old) == servers.rows_of(successor), 30, "it has the same rows")
+        self.assertNotIn("baton-skipped", str(self.baton.api(f"tags/{self.url('n1')}")))
+
+    def test_a_rebuild_whose_leader_dies_leaves_the_server_alone_and_is_made_anew_by_the_next(self):
+        old, successor, path = self.old_master_to_rebuild()
         with concurrent.futures.ThreadPoolExecutor(1) as pool, self.group.unless_elected_anew():
             self.follow_leader()
             follower = self.group.others(self.baton)[0]

@@ -10,7 +10,7 @@ baton_add_library(baton_memoryservice
   LINK baton_cli baton_service baton_memoryfleet baton_virtualtime Qt6::Test)
 baton_add_test(unit/service
   SOURCES
-    tst_aftermath.cpp tst_automation.cpp tst_failoversinmemory.cpp tst_jobsandproxies.cpp
+    tst_aftermath.cpp tst_automation.cpp tst_failoversinmemory.cpp tst_figures.cpp tst_jobsandproxies.cpp
     tst_lostwrites.cpp tst_refusals.cpp tst_recoverydispatcher.cpp tst_singlemaster.cpp tst_switchhooks.cpp tst_takeoversinmemory.cpp
     tst_largefleet.cpp tst_splitbrainalerts.cpp tst_watchinmemory.cpp tst_policiesinmemory.cpp tst_policiesandfaults.cpp
     tst_repairsinmemory.cpp tst_waitingcommits.cpp tst_assessments.cpp

@@ -232,6 +232,25 @@ private Q_SLOTS:
         QCOMPARE(problems(), QString());
     }
 
+    void aHookThatFailsAfterASwitchoverIsAProblemUntilAcknowledged()
+    {
+        Settings settings = MemorySite::settings();
+        settings.postGracefulTakeoverProcesses = {u"restart c"_s};
+        MemoryShop shop(settings);
+        shop.site.hookEnds = [](const MemorySite::HookRun &) { return 1; };
+        const auto problems = [&shop] {
+            VirtualTime::pass(60s);
+            return shop.service->real.assessments.all().first().problems;
+        };
+        (void)shop.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s);
+        QCOMPARE(shop.world.servers.picture(), u"a<b b* c<b"_s);
+        QCOMPARE(problems().value(0, {ClusterState::Ok, {}}).what.code, u"hook-failed");
+        AckScope scope;
+        scope.clusterAlias = u"shop"_s;
+        QCOMPARE(shop.marking().acknowledge(u"dba"_s, scope, u"checked"_s).valueOr(0), 1);
+        QVERIFY(problems().isEmpty());
+    }
+
     /// It may have transactions that no replica has, and can be asked for them now.
     void aMasterThatAnswersAgainIsNotReplacedByForce()
     {

@@ -143,6 +143,7 @@ QString MemoryLife::live(const QString &act)
         && m_site.openAlerts().filter(QRegularExpression(u"^(?!alert.recovery)"_s)).isEmpty();
     m_hasOnlyPlannedWork = (m_hasOnlyPlannedWork || wasQuiet) && isPlannedWork(act);
     const qsizetype firstEvent = m_site.pager.events().size();
+    const auto promise = m_isAlone ? promiseOf(act) : std::nullopt;
     QStringList said;
     std::vector<std::thread> others;
     if (std::any_of(parts.cbegin(), parts.cend(), [](const QString &part) {
@@ -175,6 +176,8 @@ QString MemoryLife::live(const QString &act)
     QString wrong = rest();
     if (wrong.isEmpty() && wasQuiet)
         wrong = needlessAlert(act, firstEvent);
+    if (wrong.isEmpty() && promise && said.isEmpty())
+        wrong = brokenPromise(promise->first, promise->second);
     write();
     return wrong.isEmpty() || said.isEmpty() ? wrong : u"%1\nThe command said: %2"_s.arg(wrong, said.join(u'\n'));
 }

@@ -230,6 +230,10 @@ private:
     QString evidentFault(const Seen &seen) const;
     QStringList wrongVerdicts(const Seen &seen) const;
     QList<ClusterProblem> problemsOfCluster() const;
+    QStringList wrongFigures(const Seen &seen) const;
+    /// The codes of the problems that the cluster has now, and of those that the act's preview adds. No value for other acts.
+    std::optional<std::pair<QStringList, QStringList>> promiseOf(const QString &act);
+    QString brokenPromise(const QStringList &before, const QStringList &added) const;
     // The laws of the pager (memoryalerts.cpp).
     static bool isPlannedWork(const QString &step);
     bool isBroken(const QString &host, const Seen &seen) const;

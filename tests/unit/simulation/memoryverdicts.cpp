@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/assessment/preview.h"
 #include "model/planning/changes/changes.h"
 #include "tests/unit/service/printedadvice.h"
 #include "tests/unit/simulation/memorylife.h"
@@ -41,7 +42,7 @@ QStringList MemoryLife::wrongVerdicts(const Seen &seen) const
 {
     const FleetPtr fleet = m_service->watch.fleet();
     const QList<ClusterProblem> problems = problemsOfCluster();
-    QStringList wrong;
+    QStringList wrong = wrongFigures(seen);
     const QString fault = evidentFault(seen);
     if (!fault.isEmpty() && problems.isEmpty())
         wrong << u"the state is OK, although "_s + fault;
@@ -61,6 +62,71 @@ QStringList MemoryLife::wrongVerdicts(const Seen &seen) const
         }
     }
     return wrong;
+}
+
+QStringList MemoryLife::wrongFigures(const Seen &seen) const
+{
+    QStringList wrong;
+    for (const Assessment &one : m_service->real.assessments.all()) {
+        if (!m_world.hosts.contains(one.master.host))
+            continue;
+        if (one.figures.value(u"writes").state == ClusterState::Ok && !seen.writers.contains(one.master.host))
+            wrong << u"the figure of writes is OK, although %1 takes none"_s.arg(one.master.host);
+        for (const auto &[key, verdict] : one.servers.asKeyValueRange()) {
+            if (verdict.state == ClusterState::Ok && (seen.away + seen.hanging).contains(key.host))
+                wrong << u"%1 is down, and its state is OK"_s.arg(key.host);
+        }
+    }
+    return wrong;
+}
+
+/// A preview does not foresee what hooks do, or that a recovery blocks the next one.
+static QStringList foreseeableCodes(const QList<ClusterProblem> &problems)
+{
+    QStringList codes;
+    for (const ClusterProblem &problem : problems) {
+        if (!problem.what.code.startsWith(u"hook") && !problem.what.args.contains(toString(Gate::AntiFlapping)))
+            codes << problem.what.code.toString();
+    }
+    return codes;
+}
+
+std::optional<std::pair<QStringList, QStringList>> MemoryLife::promiseOf(const QString &act)
+{
+    const QStringList words = act.split(u' ');
+    const InstanceKey first{words.value(1), 3306};
+    const QMap<QString, ChangeOrder> orders{
+        {u"switch"_s, {u"graceful-master-takeover-auto"_s, {look().master, 3306}, first}},
+        {u"relocate"_s, {u"relocate"_s, first, {words.value(2), 3306}}},
+        {u"stop"_s, {u"stop-replica"_s, first}},
+        {u"start"_s, {u"start-replica"_s, first}},
+        {u"restart"_s, {u"restart-replica"_s, first}}};
+    if (!orders.contains(words.first()))
+        return std::nullopt;
+    const FleetPtr fleet = m_service->watch.fleet();
+    const Result<Plan> plan = planChange(*fleet, orders.value(words.first()), m_policy);
+    const QJsonValue afterwards =
+        plan ? previewJson(*plan, *fleet, m_policy, m_world.clock.now()).value(u"afterwards") : QJsonValue();
+    if (!afterwards.isObject())
+        return std::nullopt;
+    QStringList added;
+    for (const QJsonValue problem : afterwards[u"problems"].toArray())
+        added << problem[u"code"].toString();
+    return std::pair(foreseeableCodes(problemsOfCluster()), added);
+}
+
+QString MemoryLife::brokenPromise(const QStringList &before, const QStringList &added) const
+{
+    static const QStringList kOnlyInPreviews{u"leaves-cluster"_s, u"below-drained"_s, u"transactions-at-risk"_s};
+    const QStringList after = foreseeableCodes(problemsOfCluster());
+    const auto isUnforeseen = [&](const QString &code) { return !before.contains(code) && !added.contains(code); };
+    const auto isUnfounded = [&](const QString &code) {
+        return !after.contains(code) && !kOnlyInPreviews.contains(code);
+    };
+    if (std::ranges::none_of(after, isUnforeseen) && std::ranges::none_of(added, isUnfounded))
+        return {};
+    return u"the problems were [%1], the preview added [%2], and now they are [%3]"_s.arg(
+        before.join(u' '), added.join(u' '), after.join(u' '));
 }
 
 QList<ClusterProblem> MemoryLife::problemsOfCluster() const
