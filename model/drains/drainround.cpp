@@ -252,11 +252,14 @@ private:
 
     Wording awaitRoutes()
     {
-        if (wasCalledSafe())
+        // A host that still runs may have the last proxy that works.
+        const bool mayStopProxy = m_drain.selection.kind != DrainSelection::Kind::Server
+            && std::ranges::any_of(m_servers, [](const ServerPtr &one) { return one->observation.valid(); });
+        if (wasCalledSafe() && !mayStopProxy)
             return {};
         if (const QString route = m_view.wrongRoute(m_cluster); !route.isEmpty())
             return {u"wrong-route", {route}};
-        if (!m_view.rules.publishesReaders)
+        if (wasCalledSafe() || !m_view.rules.publishesReaders)
             return {};
         for (const ServerPtr &server : std::as_const(m_servers)) {
             if (!m_view.isReader(m_cluster, server->key()))

@@ -170,6 +170,11 @@ DestinationSpec applicationRoute(const ApplicationAddress &address, const Settin
                              return std::make_unique<ApplicationRoute>(cluster, login, tls);
                          }};
     spec.usesNames = true;
+    // A drain of its host excuses it only if the applications have another one.
+    if (std::ranges::any_of(applicationAddresses(settings), [&address](const ApplicationAddress &other) {
+            return other.cluster == address.cluster && other.address.host != address.address.host;
+        }))
+        spec.host = address.address.host;
     spec.readerNames = QStringList();
     spec.serves = [cluster](const QString &name) { return name == cluster; };
     return spec;

@@ -62,11 +62,13 @@ Result<QString> failedHookOf(Services &services, const InstanceKey &master, Wall
     return QString();
 }
 
-/// The hosts of nodes that may be off: from when their drain was safe until it has ended.
-QStringList drainedNodeHosts(const QList<DrainStatus> &drains, const BatonHosts &baton)
+/// The hosts that may be off: from when their drain was safe until it has ended.
+QStringList drainedHosts(const QList<DrainStatus> &drains, const BatonHosts &baton)
 {
     QStringList hosts;
     for (const DrainStatus &status : drains) {
+        if (status.drain.wasSafe && status.drain.selection.kind == DrainSelection::Kind::Host)
+            hosts << status.drain.selection.name;
         for (const BatonHost &node : baton.nodes) {
             if ((status.drain.wasSafe || !node.responds) && isSelected(status.drain.selection, node))
                 hosts << node.names;
@@ -139,7 +141,7 @@ DrainRunner::Parts Services::drainRunnerParts(const QString &nodeHost)
             [this](const QString &member) { return raft ? raft->yieldTo(member) : leadership.reelect(); },
             [this, nodeHost](const QList<DrainStatus> &drains) {
                 publisher.setDrainedHosts(drains.isEmpty() ? QStringList()
-                                                           : drainedNodeHosts(drains, batonHostsOf(*this, nodeHost)));
+                                                           : drainedHosts(drains, batonHostsOf(*this, nodeHost)));
             }};
 }
 // NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
@@ -152,7 +154,7 @@ QList<ClusterProblem> Services::ownProblems(const QString &nodeHost)
     if (!status || status->answering.size() >= status->members.size())
         return problems;
     const BatonHosts baton = batonHostsOf(*this, nodeHost);
-    const QStringList drained = drainedNodeHosts(drains, baton);
+    const QStringList drained = drainedHosts(drains, baton);
     for (const BatonHost &node : baton.nodes) {
         if (!std::ranges::contains(status->answering, node.member, &Greeting::name)
             && !drained.contains(node.names.first()))

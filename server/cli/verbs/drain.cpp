@@ -129,6 +129,8 @@ Result<int> undrain(Call &call)
     call.json.insert(u"plan", previewed[u"Details"]);
     const QJsonValue drain = previewed[u"Details"];
     call.say(u"This ends the drain of %1 (%2)."_s.arg(drain[u"name"].toString(), drain[u"reason"].toString()));
+    if (const QString owner = drain[u"owner"].toString(); !owner.isEmpty() && owner != callingUser())
+        call.say(u"That drain is by %1."_s.arg(owner));
     const QJsonArray others = drain[u"notes"].toArray();
     for (const QJsonValue other : others)
         call.say(other[u"text"].toString());

@@ -188,6 +188,8 @@ constexpr auto kDrainWaits = std::to_array<DrainCase>({
     {"one look is not enough", "ready; [done]", [](DrainedShop &s) { s.tag(a, DrainPhase::Safe); }},
     {"nor two without the tag", "ready; [done]", [](DrainedShop &s) { playDrainRound(s); }},
     {"two with the tag are", "safe; [done]", [](DrainedShop &s) { playDrainRound(s); s.tag(a, DrainPhase::Safe); }},
+    {"a proxy fails before the host is off", "draining; [wrong-route proxy]",
+     [](DrainedShop &s) { s.drain.selection = {DrainSelection::Kind::Host, a}; s.tag(a, DrainPhase::Safe); misroute(s); }},
     {"a job or a proxy comes too late", "ready; [done]", [](DrainedShop &s) { s.tag(a, DrainPhase::Safe); misroute(s); s.view.jobs[keyOf(b)] = 7; }},
     {"a pause holds only moves", "ready; [done]", [](DrainedShop &s) { s.pause(); }},
     {"the master is down", "draining; [server-down m]", [](DrainedShop &s) { s.fleet.find(m).fails(); }},

@@ -60,6 +60,17 @@ class TstProxyLogins : public QObject
     const PublishedMaster m_shop = entryOf(u"shop"_s, u"10.0.0.1"_s);
 
 private Q_SLOTS:
+    void anAddressBelongsToItsHostOnlyIfThereIsAnotherOne()
+    {
+        Settings settings;
+        const auto hostAmong = [&settings](const QString &addresses) {
+            settings.applicationAddresses = {{u"shop"_s, addresses}};
+            return applicationRoute(applicationAddresses(settings).first(), settings).host;
+        };
+        QCOMPARE(hostAmong(u"app@p1:4306"_s), QString());
+        QCOMPARE(hostAmong(u"app@p1:4306,app@p2:4306"_s), u"p1"_s);
+    }
+
     void anAddressIsCheckedEveryFewSecondsAndAtOnceForANewMaster()
     {
         BATON_NEEDS_TIME_JUMPS();
