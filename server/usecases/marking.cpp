@@ -92,9 +92,11 @@ Result<Downtime> Marking::span(const QString &owner, const QString &reason, Dura
     return span;
 }
 
-static QString spanMessage(const Downtime &span)
+/// The client chooses the owner, so the audit also names the login.
+static QString spanMessage(const Downtime &span, const QString &by)
 {
-    return QStringLiteral("owner: %1, reason: %2, until: %3").arg(span.owner, span.reason, toSqlText(span.end));
+    return QStringLiteral("owner: %1, reason: %2, until: %3").arg(span.owner, span.reason, toSqlText(span.end))
+        + (by == span.owner ? QString() : QStringLiteral(", by: ") + by);
 }
 
 Status Marking::beginDowntime(const QString &by, const InstanceKey &key, const QString &owner, const QString &reason,
@@ -102,7 +104,8 @@ Status Marking::beginDowntime(const QString &by, const InstanceKey &key, const Q
 {
     BATON_CHECK(checkKey(key));
     BATON_TRY(downtime, span(owner, reason, duration));
-    BATON_CHECK(decide(decision::beginDowntime(by, downtime.begin, key, downtime), {key, {}, spanMessage(downtime)}));
+    BATON_CHECK(
+        decide(decision::beginDowntime(by, downtime.begin, key, downtime), {key, {}, spanMessage(downtime, by)}));
     return Done{};
 }
 
@@ -120,7 +123,7 @@ Result<qint64> Marking::beginMaintenance(const QString &by, const InstanceKey &k
 {
     BATON_CHECK(checkKey(key));
     BATON_TRY(lock, span(owner, reason, duration));
-    auto result = decide(decision::beginMaintenance(by, lock.begin, key, lock), {key, {}, spanMessage(lock)});
+    auto result = decide(decision::beginMaintenance(by, lock.begin, key, lock), {key, {}, spanMessage(lock, by)});
     if (!result)
         return result.error().within(
             QStringLiteral("Cannot begin maintenance for %1, reason %2").arg(key.toString(), reason));

@@ -120,7 +120,9 @@ Result<FailoverPause> Marking::pauseFailover(const QString &by, const Cluster &c
     rows.removeAll(PauseTable::pauseRow(master->key(), std::nullopt));
     rows << PauseTable::pauseRow(master->key(), pause);
     BATON_CHECK(decide(decision::putKeyValues(by, pause.begin, rows),
-                       {master->key(), cluster.name, pausedBy(pause, cluster.alias).why, u"pause-failover"_s}));
+                       {master->key(), cluster.name,
+                        pausedBy(pause, cluster.alias).why + (by == owner ? QString() : u", by: "_s + by),
+                        u"pause-failover"_s}));
     return pause;
 }
 
