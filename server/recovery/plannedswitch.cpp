@@ -277,7 +277,7 @@ Status PlannedSwitch::runHooks(const Step &step)
                 ? QStringLiteral("the master %1 does not respond, or has restarted").arg(m_master.toString())
                 : QString();
         };
-    const Status ran = m_told.runHooksWithin(step, patience);
+    const Status ran = m_told.runHooksWithin(step, patience, step.onFailure == OnFailure::Abort ? nullptr : &m_remarks);
     if (ran.ok() || !isBeforeSwitchover) // their refusal keeps the switch from beginning
         m_hasToldHooks = true;
     if (ran.ok() || !emergency || masterWrites().ok())

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/recoverydelegate.h"
 
+#include "model/planning/failedhooks.h"
 #include "model/planning/failover/deadmaster.h"
 
 namespace baton {
@@ -71,15 +72,18 @@ Status RecoveryDelegate::objectionTo(const Step &step)
                  QStringLiteral("%1 responds and was made read-only; it is not dead").arg(step.target.toString()), 0};
 }
 
-Status RecoveryDelegate::runHooksWithin(const Step &step, const HookPatience &patience)
+Status RecoveryDelegate::runHooksWithin(const Step &step, const HookPatience &patience, QStringList *failures)
 {
     HookFacts facts{m_finding, m_recovery, m_command, m_recovery.nodeHost};
     facts.isOnlyChosen = step.hooks == u"PreGracefulTakeoverProcesses";
     if (facts.isOnlyChosen)
         facts.recovery = m_chosen;
-    return m_hooks.run(
-        step.hooks, facts, step.onFailure == OnFailure::Abort, [this](const QString &message) { note(message); },
-        patience);
+    const auto tell = [this, failures](const QString &message) {
+        note(message);
+        for (const FailedHook &hook : failures ? failedHooks({{0, {}, {}, message}}) : QList<FailedHook>())
+            *failures << hook.text;
+    };
+    return m_hooks.run(step.hooks, facts, step.onFailure == OnFailure::Abort, tell, patience);
 }
 
 Status RecoveryDelegate::fetchFromLogs(const Step &step, const Coordinates &from, Duration left)

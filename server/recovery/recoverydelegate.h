@@ -40,7 +40,8 @@ public:
     void promotedAt(const Coordinates &binlog) override;
     Status objectionTo(const Step &step) override;
     Status runHooks(const Step &step) override { return runHooksWithin(step, {}); }
-    Status runHooksWithin(const Step &step, const HookPatience &patience);
+    /// `failures` gets a text for each hook that has failed.
+    Status runHooksWithin(const Step &step, const HookPatience &patience, QStringList *failures = nullptr);
     Status fetchFromLogs(const Step &step, const Coordinates &from, Duration left) override;
     bool isEnding() const override { return m_questions.isEnding && m_questions.isEnding(); }
     void note(const QString &message) override;

@@ -5,7 +5,7 @@
 
 #include "model/planning/failedhooks.h"
 #include "model/planning/switchover/hooksnotundone.h"
-#include "server/store/recoveries/hookacknowledgement.h"
+#include "server/store/recoveries/acknowledgements.h"
 #include "server/store/recoveries/recoverycodec.h"
 #include "server/store/tables/instancecolumns.h"
 

@@ -5,7 +5,7 @@
 
 #include "model/planning/switchover/hooksnotundone.h"
 #include "server/store/raft/storecommands.h"
-#include "server/store/recoveries/hookacknowledgement.h"
+#include "server/store/recoveries/acknowledgements.h"
 #include "server/store/recoveries/recoverycodec.h"
 #include "server/store/tables/instancecolumns.h"
 
@@ -255,6 +255,24 @@ Result<int> RecoveryTable::acknowledge(const AckScope &scope, const QString &by,
                                           : Status(Done{});
     });
     return done.ok() ? Result<int>(count) : done.error();
+}
+
+Status supersedeRecoveries(Database &database, const Recovery &next)
+{
+    AckScope scope;
+    scope.key = next.oldMaster;
+    const Condition ofServer = conditionOf(scope);
+    const QString unacknowledged = QStringLiteral("acknowledged = 0 and ") + ofServer.where;
+    const QVariant at = sqlTimeNotNull(next.start);
+    BATON_CHECK(endRecoveries(database, unacknowledged, ofServer.binds, next.start));
+    BATON_CHECK(database.write(
+        QStringLiteral(
+            "update topology_recovery set end_recovery = coalesce(end_recovery, ?), acknowledged = 1, "
+            "acknowledged_at = ?, acknowledged_by = 'orchestrator', acknowledge_comment = ? where (is_successful "
+            "= 0 or not exists (select 1 from baton_plan where recovery_uid = uid)) and ")
+            + unacknowledged,
+        Binds{at, at, QStringLiteral("superseded by recovery %1").arg(next.uid)} + ofServer.binds));
+    return endDetections(database, ofServer.where, ofServer.binds, next.start);
 }
 
 Result<int> acknowledgeHooksNotUndone(Database &database, const AckScope &scope, const QString &by, Wall now)

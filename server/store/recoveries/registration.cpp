@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "model/planning/changes/clusterfence.h"
+#include "server/store/recoveries/acknowledgements.h"
 #include "server/store/recoveries/recoverycodec.h"
 #include "server/store/recoveries/recoverytable.h"
 #include "server/store/tables/maintenancetable.h"
@@ -249,8 +250,6 @@ Result<Registration> RecoveryTable::registerRecovery(const Recovery &recovery, c
     Registration result;
     RecoveryFilter byUid;
     byUid.uid = recovery.uid;
-    AckScope ofServer;
-    ofServer.key = recovery.oldMaster;
     const Status done = m_database.transaction([&]() -> Status {
         BATON_TRY(stored, list(byUid));
         if (!stored.isEmpty()) {
@@ -281,8 +280,7 @@ Result<Registration> RecoveryTable::registerRecovery(const Recovery &recovery, c
             return noteBlocked(m_database, recovery, *found);
         }
         if (rules.forced)
-            BATON_CHECK(acknowledge(ofServer, QStringLiteral("orchestrator"),
-                                    QStringLiteral("superseded by recovery %1").arg(recovery.uid), recovery.start));
+            BATON_CHECK(supersedeRecoveries(m_database, recovery));
         BATON_TRY(id, insert(recovery));
         result.registered = true;
         result.recovery = recovery;

@@ -128,7 +128,7 @@ private Q_SLOTS:
         QCOMPARE(afterwards(site.preview({u"relocate"_s, key("d"), key("c")})), u"below-drained");
     }
 
-    void aPreviewNamesTheLoss()
+    void aPreviewNamesTheLossWhichOutlastsASwitchoverFromTheSameServer()
     {
         Site site(DurabilityPolicy::Unmanaged);
         site.servers.write(u"a"_s);
@@ -142,6 +142,18 @@ private Q_SLOTS:
         VirtualTime::pass(10s);
         const QString said = afterwards(site.preview({u"force-master-failover"_s, key("a")}));
         QVERIFY2(said.startsWith(u"transactions-lost"), qPrintable(said));
+
+        site.set(u"b"_s, &MemoryServer::isCutOff, false);
+        site.set(u"c"_s, &MemoryServer::isCutOff, false);
+        (void)site.service->make(u"force-master-failover"_s, u"a"_s);
+        Recovery switchover;
+        switchover.uid = u"later"_s;
+        switchover.oldMaster = key("a");
+        switchover.start = site.world.clock.wall();
+        RegistrationRules rules;
+        rules.forced = true;
+        QVERIFY(site.service->real.recoveries.registerRecovery(switchover, rules)->registered);
+        QCOMPARE(site.assessmentOf(u"b"_s).value(u"problems")[0][u"code"].toString(), u"lost-transactions");
     }
 };
 

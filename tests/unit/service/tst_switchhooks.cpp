@@ -242,7 +242,9 @@ private Q_SLOTS:
             VirtualTime::pass(60s);
             return shop.service->real.assessments.all().first().problems;
         };
-        (void)shop.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s);
+        const ChangeEnd end =
+            shop.service->changes.carryOut({u"graceful-master-takeover-auto"_s, {u"a"_s, 3306}, {u"b"_s, 3306}});
+        QVERIFY2(end.remarks.join(u' ').contains(u"A hook failed"), qPrintable(end.plan.summary));
         QCOMPARE(shop.world.servers.picture(), u"a<b b* c<b"_s);
         QCOMPARE(problems().value(0, {ClusterState::Ok, {}}).what.code, u"hook-failed");
         AckScope scope;

@@ -10,4 +10,8 @@ namespace baton {
 /// the next switchover calls it even if it is then refused. `scope` must not be empty.
 Result<int> acknowledgeHooksNotUndone(Database &database, const AckScope &scope, const QString &by, Wall now);
 
+/// Lets the earlier recoveries of a server block no other. Baton's own successful ones stay unacknowledged, because a person must still
+/// learn of their losses and failed hooks.
+Status supersedeRecoveries(Database &database, const Recovery &next);
+
 } // namespace baton
