@@ -5,6 +5,7 @@
 #include "model/analysis/admission.h"
 #include "model/membership/currentmaster.h"
 #include "model/membership/recordupdates.h"
+#include "model/planning/changes/rebuilding.h"
 #include "model/topology/clusternaming.h"
 #include "model/topology/lostservers.h"
 #include "server/core/log.h"
@@ -207,6 +208,13 @@ bool BackendSync::leads() const
     return m_parts.leadership.state().leads(m_parts.clock.now());
 }
 
+static bool isInRebuildHooks(const UnfinishedPlan &left)
+{
+    return std::ranges::any_of(left.steps, [](const StepRecord &one) {
+        return one.step.hooks == kRebuildHooks && one.state == StepState::Started;
+    });
+}
+
 /// Takes up plans that no process executes: those of a former process, of a node that no
 /// longer leads, or of this one from before the backend was away.
 Status BackendSync::resumeLeft()
@@ -214,19 +222,22 @@ Status BackendSync::resumeLeft()
     if (blockersOf(AutoAction::PlanResumption, blockersAt({leads(), rules()->policy.noop})))
         return Done{};
     BATON_TRY(left, m_parts.plans.unfinished());
-    const QMap<QString, bool> hooks = m_parts.leadership.state().rebuildHooks;
+    const LeaderState state = m_parts.leadership.state();
+    const Mono now = m_parts.clock.now();
+    const QHash<QString, Mono> heard = std::exchange(m_rebuildHooksHeard, {});
     QList<UnfinishedPlan> due;
-    const QSet<QString> awaited = std::exchange(m_awaitedHooks, {});
     for (UnfinishedPlan one : left) {
-        one.haveRebuildHooksSucceeded = hooks.value(one.uid);
-        if (one.haveRebuildHooksSucceeded || !hooks.contains(one.uid)) {
+        // The load that has cost a node its leadership may keep it from responding for a while.
+        constexpr Duration kPatience = 10s;
+        const Mono lastHeard = state.rebuildHooks.contains(one.uid) ? now : heard.value(one.uid, now);
+        one.haveRebuildHooksSucceeded = state.rebuildHooks.value(one.uid);
+        if (!state.isRaft || !isInRebuildHooks(one) || one.haveRebuildHooksSucceeded || now - lastHeard > kPatience) {
             due << one;
             continue;
         }
-        m_awaitedHooks << one.uid;
-        if (!awaited.contains(one.uid))
-            logInfo(
-                QStringLiteral("\"%1\" waits for the rebuild hooks that a former leader runs.").arg(one.plan.summary));
+        m_rebuildHooksHeard.insert(one.uid, lastHeard);
+        if (!heard.contains(one.uid) && !m_parts.rebuildHooks().contains(one.uid))
+            logInfo(QStringLiteral("\"%1\" waits for the rebuild hooks of a former leader.").arg(one.plan.summary));
     }
     m_parts.resume(due);
     return Done{};

@@ -103,7 +103,7 @@ private:
     Mono m_asked = kNever; ///< when the tick under way began; the ticking thread only
     Published<Standing> m_standing{std::make_shared<const Standing>()}; ///< as the failure monitor was told
     // The store's thread only.
-    QSet<QString> m_awaitedHooks; ///< the plans of which the log has said that they wait for rebuild hooks
+    QHash<QString, Mono> m_rebuildHooksHeard; ///< by plan: when its hooks were last known to run
     bool m_hasImported = false;
     Mono m_nextLost = kNever;
     RoutineInterval m_lostInterval;

@@ -89,7 +89,11 @@ class InterruptedRebuild(electing.Interrupted):
             former = self.baton
             asked = pool.submit(former.api, path, timeout=110)
             self.wait(lambda: self.began.exists() or asked.done() and asked.result(), 30, "the copy begins")
-            self.baton = self.group.lead_by(self.group.others(former)[0])
+            former.suspend()
+            try:
+                self.follow_leader(self.group.others(former))
+            finally:
+                former.resume()
             self.wait(lambda: "waits for the rebuild hooks" in self.baton.log_text(), 40, "the leader finds the plan")
             self.goes.touch()
             asked.result()

@@ -115,7 +115,7 @@ class VerdictsAfterFailovers(WithVerdicts):
         self.await_verdict("warning", "lost-transactions")
         self.verb(0, "switchover", "shop", "--yes")
         self.await_verdict("warning", "lost-transactions")
-        self.await_output("A rebuild has saved its own transactions in /", "status", "shop")
+        self.await_output("A rebuild has saved its own transactions in /", "explain", "shop")
         self.follow_advice("has lost at least 1 transaction")
         self.await_verdict("ok")
 
