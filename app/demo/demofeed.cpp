@@ -22,10 +22,10 @@ void DemoFeed::start()
     m_timer.start(kStepMs);
 }
 
-void DemoFeed::standAt(qint64 elapsedMs)
+void DemoFeed::standAt(qint64 elapsedMs, bool waitsForUser)
 {
     m_timer.stop();
-    m_script->setWaitsForUser(false);
+    m_script->setWaitsForUser(waitsForUser);
     playTo(elapsedMs);
 }
 

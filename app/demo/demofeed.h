@@ -22,7 +22,8 @@ public:
     void start() override;
     QNetworkAccessManager *answers() override { return &m_service; }
     /// Plays on to this moment of the recording at once and stays there; for pictures and tests.
-    void standAt(qint64 elapsedMs);
+    /// With `waitsForUser`, no master dies on the way.
+    void standAt(qint64 elapsedMs, bool waitsForUser = false);
     void killMaster() { m_script->killMaster(); }
 
 private:

@@ -106,6 +106,12 @@ void Bench::playOn(double elapsedMs)
     m_console.store.flush();
 }
 
+void Bench::playOnWithoutFailure(double elapsedMs)
+{
+    qobject_cast<DemoFeed *>(m_feed.data())->standAt(qint64(elapsedMs), true);
+    m_console.store.flush();
+}
+
 void Bench::playSnapshot(const QByteArray &snapshot)
 {
     m_console.session.disconnectNow();

@@ -47,6 +47,8 @@ public:
     Q_INVOKABLE QStringList asked() const;
     /// Goes on to a later moment of the demo fleet that plays.
     Q_INVOKABLE void playOn(double elapsedMs);
+    /// The same, but the demo's script does not let its master die.
+    Q_INVOKABLE void playOnWithoutFailure(double elapsedMs);
     /// One cluster of so many servers, in three generations, as a service would tell it; `big-0001.big.example:3306` is its
     /// master.
     Q_INVOKABLE void playLarge(int servers);

@@ -58,11 +58,10 @@ Item {
                 click(name)
             }
             /// The demo fleet goes on until the change has ended.
-            /// In small steps, so that two switchovers end before the demo lets its master die, after 15 s.
             function playOut(state) {
                 let at = 1000
                 waitUntil(() => {
-                    Bench.playOn(at += 100)
+                    Bench.playOnWithoutFailure(at += 100)
                     return change.state !== ChangeState.Running
                 })
                 compare(change.state, state ?? ChangeState.Done)
