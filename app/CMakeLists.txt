@@ -12,7 +12,7 @@ baton_add_library(baton_console
     desktop/keyring.cpp
     draw/overview.cpp draw/sheet.cpp
     feed/address.cpp feed/feed.h feed/feedclient.cpp feed/trust.cpp
-    layout/edges.cpp layout/treelayout.cpp
+    layout/edges.cpp layout/plannedtree.cpp layout/treelayout.cpp
     models/alarms.cpp models/clustersmodel.cpp models/edgesmodel.cpp models/factroles.cpp models/findingsmodel.cpp models/foreignchange.cpp
     models/latesttakeover.cpp models/polledmodel.cpp models/problemsmodel.cpp models/returnedmaster.cpp models/servicelists.cpp models/timetravel.cpp
     models/recoveriesmodel.cpp models/searchmodel.cpp models/serverdetails.cpp models/shownservers.cpp models/storemodel.cpp

@@ -9,6 +9,7 @@ set(singletons texts/Acts.qml texts/Findings.qml texts/Format.qml theme/Icons.qm
 set(files
   Main.qml Workbench.qml
   theme/Tokens.qml
+  components/topology/BandLabel.qml components/topology/CardTexts.qml components/topology/PlanPreview.qml components/topology/ServerFrame.qml
   controls/BBadge.qml controls/BBanner.qml controls/BButton.qml controls/BChip.qml controls/BField.qml
   controls/BMenu.qml controls/BMenuItem.qml controls/BText.qml controls/BTip.qml controls/CopyButton.qml controls/EmptyState.qml
   controls/ErrorNote.qml controls/FactRow.qml controls/FocusRing.qml controls/Icon.qml controls/KeyHint.qml
@@ -38,7 +39,7 @@ set(files
   components/dialogs/DrainDialog.qml components/inspector/DrainsPart.qml
   components/dialogs/AbortDialog.qml components/dialogs/BrakeDialog.qml components/dialogs/JobDialog.qml components/dialogs/PauseDialog.qml
   components/cluster/AdviceButton.qml components/cluster/NextStep.qml components/shell/VerdictBanner.qml components/plan/PlanAfterwards.qml
-  components/topology/PlannedLinks.qml controls/BannerRow.qml components/shell/Banners.qml components/cluster/ClusterStatement.qml components/cluster/StatementLine.qml
+  controls/BannerRow.qml components/shell/Banners.qml components/cluster/ClusterStatement.qml components/cluster/StatementLine.qml
   components/inspector/JobButtons.qml components/inspector/JobDetails.qml
   pages/AuditPage.qml pages/JobsPage.qml pages/NodesPage.qml pages/ProblemsPage.qml pages/TimeTravelView.qml
   pages/ClusterInspector.qml pages/ClustersPage.qml pages/ConnectPage.qml pages/FleetInspector.qml

@@ -184,6 +184,21 @@
         </message>
     </context>
     <context>
+        <name>BandLabel</name>
+        <message>
+            <source>no data centre</source>
+            <translation>无数据中心</translation>
+        </message>
+        <message>
+            <source>Data centre %1</source>
+            <translation>数据中心 %1</translation>
+        </message>
+        <message>
+            <source>Drain this data centre…</source>
+            <translation>排空此数据中心…</translation>
+        </message>
+    </context>
+    <context>
         <name>BannerRow</name>
         <message numerus="yes">
             <source>%n more</source>
@@ -327,6 +342,109 @@
         <message>
             <source>%1. %2</source>
             <translation>%1. %2</translation>
+        </message>
+    </context>
+    <context>
+        <name>CardTexts</name>
+        <message>
+            <source>All servers: %1</source>
+            <translation>所有服务器：%1</translation>
+        </message>
+        <message>
+            <source>Most servers: %1</source>
+            <translation>多数服务器：%1</translation>
+        </message>
+        <message>
+            <source>becomes the master</source>
+            <translation>将成为主库</translation>
+        </message>
+        <message>
+            <source>gets a new source</source>
+            <translation>将更换复制源</translation>
+        </message>
+        <message>
+            <source>leaves the cluster</source>
+            <translation>将脱离集群</translation>
+        </message>
+        <message>
+            <source>last seen %1</source>
+            <translation>最近响应：%1</translation>
+        </message>
+        <message>
+            <source>drained</source>
+            <translation>已排空</translation>
+        </message>
+        <message>
+            <source>safe to switch off</source>
+            <translation>可以安全关机</translation>
+        </message>
+        <message>
+            <source>draining</source>
+            <translation>正在排空</translation>
+        </message>
+        <message>
+            <source>undraining</source>
+            <translation>正在取消排空</translation>
+        </message>
+        <message>
+            <source>writable</source>
+            <translation>可写</translation>
+        </message>
+        <message>
+            <source>read-only</source>
+            <translation>只读</translation>
+        </message>
+        <message>
+            <source>commits alone</source>
+            <translation>单独提交</translation>
+        </message>
+        <message>
+            <source>errant transactions</source>
+            <translation>异常事务</translation>
+        </message>
+        <message>
+            <source>needs a rebuild</source>
+            <translation>需要重建</translation>
+        </message>
+        <message>
+            <source>takes over next</source>
+            <translation>下一个主库</translation>
+        </message>
+        <message>
+            <source>acknowledges</source>
+            <translation>发送确认</translation>
+        </message>
+        <message>
+            <source>in downtime</source>
+            <translation>处于维护窗口</translation>
+        </message>
+        <message>
+            <source>downtime, %1 left</source>
+            <translation>维护窗口，剩余 %1</translation>
+        </message>
+        <message>
+            <source>has not rejoined</source>
+            <translation>尚未重新加入</translation>
+        </message>
+        <message>
+            <source>maintenance</source>
+            <translation>维护锁定</translation>
+        </message>
+        <message>
+            <source>delayed by %1</source>
+            <translation>延迟复制 %1</translation>
+        </message>
+        <message>
+            <source>reader</source>
+            <translation>读库</translation>
+        </message>
+        <message>
+            <source>no binlog</source>
+            <translation>无 binlog</translation>
+        </message>
+        <message>
+            <source>no GTID</source>
+            <translation>无 GTID</translation>
         </message>
     </context>
     <context>
@@ -1583,8 +1701,20 @@
             <translation>为提交发送确认</translation>
         </message>
         <message>
-            <source>writable replica</source>
-            <translation>可写的从库</translation>
+            <source>writable</source>
+            <translation>可写</translation>
+        </message>
+        <message>
+            <source>takes over next</source>
+            <translation>下一个主库</translation>
+        </message>
+        <message>
+            <source>draining or drained</source>
+            <translation>正在排空或已排空</translation>
+        </message>
+        <message>
+            <source>moved by the plan</source>
+            <translation>被方案移动</translation>
         </message>
     </context>
     <context>
@@ -2344,6 +2474,21 @@
         <message>
             <source>Result unknown: the connection was lost. Check the audit before you try again.</source>
             <translation>结果未知：连接已断开。重试前请查看审计。</translation>
+        </message>
+    </context>
+    <context>
+        <name>PlanPreview</name>
+        <message>
+            <source>Now</source>
+            <translation>当前</translation>
+        </message>
+        <message>
+            <source>Afterwards</source>
+            <translation>变更之后</translation>
+        </message>
+        <message>
+            <source>Preview: nothing has changed yet</source>
+            <translation>预览：尚未做任何更改</translation>
         </message>
     </context>
     <context>
@@ -3256,13 +3401,6 @@
         </message>
     </context>
     <context>
-        <name>ServerCard</name>
-        <message>
-            <source>reader</source>
-            <translation>读库</translation>
-        </message>
-    </context>
-    <context>
         <name>ServerDialog</name>
         <message>
             <source>Close</source>
@@ -3336,6 +3474,14 @@
             <translation>
                 <numerusform>%n 台服务器</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>Drain its host…</source>
+            <translation>排空其主机…</translation>
+        </message>
+        <message>
+            <source>Drain its data centre…</source>
+            <translation>排空其数据中心…</translation>
         </message>
     </context>
     <context>
@@ -3775,10 +3921,6 @@
             <translation>视图</translation>
         </message>
         <message>
-            <source>Colour by data centre</source>
-            <translation>按数据中心着色</translation>
-        </message>
-        <message>
             <source>Hide server names</source>
             <translation>隐藏服务器名称</translation>
         </message>
@@ -3793,6 +3935,10 @@
         <message>
             <source>Export the cluster as PDF</source>
             <translation>将集群导出为 PDF</translation>
+        </message>
+        <message>
+            <source>Group by data centre</source>
+            <translation>按数据中心分组</translation>
         </message>
     </context>
     <context>
@@ -3819,10 +3965,6 @@
     </context>
     <context>
         <name>Words</name>
-        <message>
-            <source>has not rejoined</source>
-            <translation>尚未重新加入</translation>
-        </message>
         <message>
             <source>master</source>
             <translation>主库</translation>
@@ -4160,30 +4302,6 @@
             <translation>计划内切换</translation>
         </message>
         <message>
-            <source>last seen %1</source>
-            <translation>最近响应：%1</translation>
-        </message>
-        <message>
-            <source>in downtime</source>
-            <translation>处于维护窗口</translation>
-        </message>
-        <message>
-            <source>maintenance</source>
-            <translation>维护锁定</translation>
-        </message>
-        <message>
-            <source>writable</source>
-            <translation>可写</translation>
-        </message>
-        <message>
-            <source>delayed by %1</source>
-            <translation>延迟复制 %1</translation>
-        </message>
-        <message>
-            <source>read-only</source>
-            <translation>只读</translation>
-        </message>
-        <message>
             <source>The keyring is locked or unavailable, so you must enter the password: %1</source>
             <translation>桌面密钥环已锁定或不存在，需要手动输入密码：%1</translation>
         </message>
@@ -4230,14 +4348,6 @@
         <message>
             <source>an operator</source>
             <translation>一位操作员</translation>
-        </message>
-        <message>
-            <source>downtime, %1 left</source>
-            <translation>维护窗口，剩余 %1</translation>
-        </message>
-        <message>
-            <source>acknowledges</source>
-            <translation>发送确认</translation>
         </message>
         <message>
             <source>Not protected</source>

@@ -184,6 +184,21 @@
         </message>
     </context>
     <context>
+        <name>BandLabel</name>
+        <message>
+            <source>no data centre</source>
+            <translation>無資料中心</translation>
+        </message>
+        <message>
+            <source>Data centre %1</source>
+            <translation>資料中心 %1</translation>
+        </message>
+        <message>
+            <source>Drain this data centre…</source>
+            <translation>排空此資料中心…</translation>
+        </message>
+    </context>
+    <context>
         <name>BannerRow</name>
         <message numerus="yes">
             <source>%n more</source>
@@ -327,6 +342,109 @@
         <message>
             <source>%1. %2</source>
             <translation>%1. %2</translation>
+        </message>
+    </context>
+    <context>
+        <name>CardTexts</name>
+        <message>
+            <source>All servers: %1</source>
+            <translation>所有伺服器：%1</translation>
+        </message>
+        <message>
+            <source>Most servers: %1</source>
+            <translation>多數伺服器：%1</translation>
+        </message>
+        <message>
+            <source>becomes the master</source>
+            <translation>將成為主節點</translation>
+        </message>
+        <message>
+            <source>gets a new source</source>
+            <translation>將更換複寫來源</translation>
+        </message>
+        <message>
+            <source>leaves the cluster</source>
+            <translation>將脫離叢集</translation>
+        </message>
+        <message>
+            <source>last seen %1</source>
+            <translation>最近回應：%1</translation>
+        </message>
+        <message>
+            <source>drained</source>
+            <translation>已排空</translation>
+        </message>
+        <message>
+            <source>safe to switch off</source>
+            <translation>可以安全關機</translation>
+        </message>
+        <message>
+            <source>draining</source>
+            <translation>正在排空</translation>
+        </message>
+        <message>
+            <source>undraining</source>
+            <translation>正在取消排空</translation>
+        </message>
+        <message>
+            <source>writable</source>
+            <translation>可寫</translation>
+        </message>
+        <message>
+            <source>read-only</source>
+            <translation>唯讀</translation>
+        </message>
+        <message>
+            <source>commits alone</source>
+            <translation>單獨提交</translation>
+        </message>
+        <message>
+            <source>errant transactions</source>
+            <translation>異常交易</translation>
+        </message>
+        <message>
+            <source>needs a rebuild</source>
+            <translation>需要重建</translation>
+        </message>
+        <message>
+            <source>takes over next</source>
+            <translation>下一個主節點</translation>
+        </message>
+        <message>
+            <source>acknowledges</source>
+            <translation>傳送確認</translation>
+        </message>
+        <message>
+            <source>in downtime</source>
+            <translation>處於維護時段</translation>
+        </message>
+        <message>
+            <source>downtime, %1 left</source>
+            <translation>維護時段，剩餘 %1</translation>
+        </message>
+        <message>
+            <source>has not rejoined</source>
+            <translation>尚未重新加入</translation>
+        </message>
+        <message>
+            <source>maintenance</source>
+            <translation>維護鎖定</translation>
+        </message>
+        <message>
+            <source>delayed by %1</source>
+            <translation>延後複寫 %1</translation>
+        </message>
+        <message>
+            <source>reader</source>
+            <translation>讀取節點</translation>
+        </message>
+        <message>
+            <source>no binlog</source>
+            <translation>無 binlog</translation>
+        </message>
+        <message>
+            <source>no GTID</source>
+            <translation>無 GTID</translation>
         </message>
     </context>
     <context>
@@ -1583,8 +1701,20 @@
             <translation>為提交傳送確認</translation>
         </message>
         <message>
-            <source>writable replica</source>
-            <translation>可寫入的副本</translation>
+            <source>writable</source>
+            <translation>可寫</translation>
+        </message>
+        <message>
+            <source>takes over next</source>
+            <translation>下一個主節點</translation>
+        </message>
+        <message>
+            <source>draining or drained</source>
+            <translation>正在排空或已排空</translation>
+        </message>
+        <message>
+            <source>moved by the plan</source>
+            <translation>由計畫移動</translation>
         </message>
     </context>
     <context>
@@ -2344,6 +2474,21 @@
         <message>
             <source>Result unknown: the connection was lost. Check the audit before you try again.</source>
             <translation>結果未知：連線已斷開。重試前請檢視稽核。</translation>
+        </message>
+    </context>
+    <context>
+        <name>PlanPreview</name>
+        <message>
+            <source>Now</source>
+            <translation>目前</translation>
+        </message>
+        <message>
+            <source>Afterwards</source>
+            <translation>變更之後</translation>
+        </message>
+        <message>
+            <source>Preview: nothing has changed yet</source>
+            <translation>預覽：尚未做任何變更</translation>
         </message>
     </context>
     <context>
@@ -3256,13 +3401,6 @@
         </message>
     </context>
     <context>
-        <name>ServerCard</name>
-        <message>
-            <source>reader</source>
-            <translation>讀取節點</translation>
-        </message>
-    </context>
-    <context>
         <name>ServerDialog</name>
         <message>
             <source>Close</source>
@@ -3336,6 +3474,14 @@
             <translation>
                 <numerusform>%n 部伺服器</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>Drain its host…</source>
+            <translation>排空其主機…</translation>
+        </message>
+        <message>
+            <source>Drain its data centre…</source>
+            <translation>排空其資料中心…</translation>
         </message>
     </context>
     <context>
@@ -3775,10 +3921,6 @@
             <translation>檢視方式</translation>
         </message>
         <message>
-            <source>Colour by data centre</source>
-            <translation>依資料中心著色</translation>
-        </message>
-        <message>
             <source>Hide server names</source>
             <translation>隱藏伺服器名稱</translation>
         </message>
@@ -3793,6 +3935,10 @@
         <message>
             <source>Export the cluster as PDF</source>
             <translation>將叢集匯出為 PDF</translation>
+        </message>
+        <message>
+            <source>Group by data centre</source>
+            <translation>依資料中心分組</translation>
         </message>
     </context>
     <context>
@@ -3819,10 +3965,6 @@
     </context>
     <context>
         <name>Words</name>
-        <message>
-            <source>has not rejoined</source>
-            <translation>尚未重新加入</translation>
-        </message>
         <message>
             <source>master</source>
             <translation>主節點</translation>
@@ -4160,30 +4302,6 @@
             <translation>計畫性切換</translation>
         </message>
         <message>
-            <source>last seen %1</source>
-            <translation>最近回應：%1</translation>
-        </message>
-        <message>
-            <source>in downtime</source>
-            <translation>處於維護時段</translation>
-        </message>
-        <message>
-            <source>maintenance</source>
-            <translation>維護鎖定</translation>
-        </message>
-        <message>
-            <source>writable</source>
-            <translation>可寫</translation>
-        </message>
-        <message>
-            <source>delayed by %1</source>
-            <translation>延後複寫 %1</translation>
-        </message>
-        <message>
-            <source>read-only</source>
-            <translation>唯讀</translation>
-        </message>
-        <message>
             <source>The keyring is locked or unavailable, so you must enter the password: %1</source>
             <translation>桌面鑰匙圈已鎖定或不存在，需要手動輸入密碼：%1</translation>
         </message>
@@ -4230,14 +4348,6 @@
         <message>
             <source>an operator</source>
             <translation>一位操作員</translation>
-        </message>
-        <message>
-            <source>downtime, %1 left</source>
-            <translation>維護時段，剩餘 %1</translation>
-        </message>
-        <message>
-            <source>acknowledges</source>
-            <translation>傳送確認</translation>
         </message>
         <message>
             <source>Not protected</source>

@@ -3,10 +3,84 @@
 #include "app/draw/overview.h"
 
 #include <QPainter>
+#include <QPainterPath>
+#include <QSet>
 
 namespace baton {
 
 using namespace ui;
+
+namespace {
+
+/// Paints lines of one style. They run along the axes: rectangles are drawn sharply and fast. Round corners tell a
+/// branch from a crossing.
+class LinePainter
+{
+public:
+    LinePainter(QPainter &painter, const QRect &view, QBrush brush, int width, int radius)
+        : m_painter(painter)
+        , m_view(view)
+        , m_brush(std::move(brush))
+        , m_width(width)
+        , m_radius(radius)
+    {
+    }
+
+    void paint(const QPolygon &line)
+    {
+        QPoint from = line.first();
+        for (qsizetype i = 1; i + 1 < line.size(); ++i) {
+            const QPoint in = line[i] - line[i - 1], out = line[i + 1] - line[i];
+            const int radius = std::min({m_radius, in.manhattanLength() / 2, out.manhattanLength() / 2});
+            const QPoint before = line[i] - along(in, radius), after = line[i] + along(out, radius);
+            paintStraight(from, before);
+            if (radius > 0)
+                paintCorner(before, line[i], after);
+            from = after;
+        }
+        paintStraight(from, line.last());
+    }
+
+private:
+    static QPoint along(const QPoint &way, int length)
+    {
+        return {std::clamp(way.x(), -length, length), std::clamp(way.y(), -length, length)};
+    }
+    /// The lines to hundreds of replicas begin in the same way, and that is painted once.
+    bool isNew(const QPoint &from, const QPoint &to)
+    {
+        const auto before = m_painted.size();
+        m_painted.insert({{from.x(), from.y()}, {to.x(), to.y()}});
+        return m_painted.size() > before;
+    }
+    void paintStraight(const QPoint &from, const QPoint &to)
+    {
+        constexpr int kShort = 16; // painted faster than looked up
+        const int before = m_width / 2, after = m_width - before - 1;
+        const QRect seen = QRect::span(from, to).adjusted(-before, -before, after, after) & m_view;
+        if (!seen.isEmpty() && (seen.width() + seen.height() < kShort || isNew(seen.topLeft(), seen.bottomRight())))
+            m_painter.fillRect(seen, m_brush);
+    }
+    void paintCorner(const QPoint &from, const QPoint &corner, const QPoint &to)
+    {
+        if (!m_view.contains(corner) || !isNew(from, to))
+            return;
+        QPainterPath path(from);
+        path.quadTo(corner, to);
+        const qreal shift = m_width % 2 == 0 ? 0 : 0.5; // to the middle of the straight parts
+        m_painter.setRenderHint(QPainter::Antialiasing);
+        m_painter.strokePath(path.translated(shift, shift), QPen(m_brush, m_width, Qt::SolidLine, Qt::FlatCap));
+        m_painter.setRenderHint(QPainter::Antialiasing, false);
+    }
+
+    QPainter &m_painter;
+    const QRect m_view;
+    const QBrush m_brush;
+    const int m_width, m_radius;
+    QSet<std::pair<std::pair<int, int>, std::pair<int, int>>> m_painted;
+};
+
+} // namespace
 
 Overview::Overview()
 {
@@ -39,7 +113,7 @@ void Overview::paint(QPainter *painter)
     if (!m_topology)
         return;
     painter->setBrushOrigin(m_offset);
-    for (const auto style : {EdgeStyle::Solid, EdgeStyle::Double, EdgeStyle::Dotted, EdgeStyle::Dashed})
+    for (const auto style : kPaintOrder)
         paintLines(*painter, style);
     if (m_dots)
         paintDots(*painter);
@@ -53,18 +127,27 @@ QRectF Overview::placed(const QRectF &drawing) const
 
 void Overview::paintLines(QPainter &painter, EdgeStyle::Value style) const
 {
-    const QBrush brush = brushOf(style);
+    constexpr qreal kRadius = 8;
+    const int thin = std::max(1, qRound(m_weight));
+    const bool isThick = !m_dots && (style == EdgeStyle::Thick || style == EdgeStyle::Planned);
+    LinePainter lines(painter, boundingRect().toAlignedRect(), brushOf(style), isThick ? thin + 1 : thin,
+                      m_dots ? 0 : qRound(kRadius * m_zoom));
+    QPolygon pixels;
     for (const QPolygonF &line : m_topology->edges()->edges()[size_t(style)]) {
-        for (qsizetype i = 1; i < line.size(); ++i)
-            paintSegment(painter, m_offset + line[i - 1] * m_zoom, m_offset + line[i] * m_zoom, style, brush);
+        pixels.clear();
+        for (const QPointF &point : line)
+            pixels << (m_offset + point * m_zoom).toPoint();
+        lines.paint(pixels);
     }
 }
 
 /// Stopped and connecting lines are textures: dashing thousands of paths takes longer than all the rest.
 QBrush Overview::brushOf(EdgeStyle::Value style) const
 {
-    if (style == EdgeStyle::Solid || style == EdgeStyle::Double)
+    if (style == EdgeStyle::Solid)
         return m_line;
+    if (style == EdgeStyle::Thick || style == EdgeStyle::Planned)
+        return style == EdgeStyle::Thick ? m_good : m_accent;
     const int period = style == EdgeStyle::Dashed ? 10 : 5;
     const int on = style == EdgeStyle::Dashed ? 6 : 2;
     QImage texture(period, period, QImage::Format_ARGB32_Premultiplied);
@@ -79,27 +162,6 @@ QBrush Overview::brushOf(EdgeStyle::Value style) const
     return QBrush(texture);
 }
 
-/// All lines run along an axis: rectangles are drawn sharply and fast.
-void Overview::paintSegment(QPainter &painter, const QPointF &from, const QPointF &to, EdgeStyle::Value style,
-                            const QBrush &brush) const
-{
-    const qreal thick = std::max<qreal>(1, std::round(m_weight));
-    const QRectF line = QRectF(from, to).normalized().adjusted(-thick / 2, -thick / 2, thick / 2, thick / 2);
-    if (!line.intersects(boundingRect()))
-        return;
-    const QRect pixels(qRound(line.x()), qRound(line.y()), std::max(1, qRound(line.width())),
-                       std::max(1, qRound(line.height())));
-    const QRect seen = pixels.intersected(boundingRect().toAlignedRect());
-    if (style != EdgeStyle::Double) {
-        painter.fillRect(seen, brush);
-        return;
-    }
-    const int apart = std::max(1, qRound(thick));
-    const bool level = pixels.width() >= pixels.height();
-    painter.fillRect(seen.translated(level ? 0 : -apart, level ? -apart : 0), brush);
-    painter.fillRect(seen.translated(level ? 0 : apart, level ? apart : 0), brush);
-}
-
 void Overview::paintDots(QPainter &painter)
 {
     const qreal ratio = painter.device()->devicePixelRatio();
@@ -111,7 +173,7 @@ void Overview::paintDots(QPainter &painter)
         const QRectF at = placed(m_topology->placeAt(row));
         if (!at.intersects(view))
             continue;
-        const QImage &image = imageOf(dotOf(m_topology->factsAt(row)), ratio);
+        const QImage &image = imageOf(dotOf(m_topology->factsAt(row), m_topology->isMovedAt(row)), ratio);
         const QSizeF size = QSizeF(image.size()) / ratio;
         painter.drawImage(at.center() - QPointF(size.width() / 2, size.height() / 2), image);
         ++m_drawnDots;
@@ -120,14 +182,17 @@ void Overview::paintDots(QPainter &painter)
 
 /// The shape is the role (diamond: takes writes; square: has replicas; circle: the rest), the filling the state: full
 /// is bad, a pale ring is well. A server that cannot be reached has a stroke across.
-Overview::Dot Overview::dotOf(const ServerFacts &facts) const
+Overview::Dot Overview::dotOf(const ServerFacts &facts, bool isMoved) const
 {
     const bool top = facts.isTop();
     const bool bad = facts.severity >= Severity::Warning;
     Dot dot;
     dot.shape = top ? Dot::Diamond : facts.role == ServerRole::Intermediate ? Dot::Square : Dot::Circle;
     dot.ink = facts.severity >= Severity::Critical ? m_critical : bad ? m_warning : top ? m_crown : m_edge;
-    dot.fill = bad ? Dot::Full : facts.downtimed ? Dot::Empty : Dot::Pale;
+    if (isMoved && !bad)
+        dot.ink = m_accent;
+    const bool rests = facts.downtimed || facts.roles.contains(u"drained");
+    dot.fill = bad || isMoved ? Dot::Full : rests ? Dot::Empty : Dot::Pale;
     dot.gone = facts.state == ServerState::Unreachable || facts.state == ServerState::Hanging;
     return dot;
 }

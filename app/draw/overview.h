@@ -28,6 +28,8 @@ class Overview : public QQuickPaintedItem
     Q_PROPERTY(QColor crown MEMBER m_crown NOTIFY lookChanged)
     Q_PROPERTY(QColor warning MEMBER m_warning NOTIFY lookChanged)
     Q_PROPERTY(QColor critical MEMBER m_critical NOTIFY lookChanged)
+    Q_PROPERTY(QColor good MEMBER m_good NOTIFY lookChanged)
+    Q_PROPERTY(QColor accent MEMBER m_accent NOTIFY lookChanged)
     Q_PROPERTY(int drawnDots READ drawnDots NOTIFY painted)
 
 public:
@@ -55,11 +57,9 @@ private:
     };
     QRectF placed(const QRectF &drawing) const;
     void paintLines(QPainter &painter, ui::EdgeStyle::Value style) const;
-    void paintSegment(QPainter &painter, const QPointF &from, const QPointF &to, ui::EdgeStyle::Value style,
-                      const QBrush &brush) const;
     QBrush brushOf(ui::EdgeStyle::Value style) const;
     void paintDots(QPainter &painter);
-    Dot dotOf(const ServerFacts &facts) const;
+    Dot dotOf(const ServerFacts &facts, bool isMoved) const;
     const QImage &imageOf(const Dot &dot, qreal ratio);
     void paintDot(QPainter &painter, const Dot &dot, qreal size) const;
 
@@ -68,7 +68,7 @@ private:
     qreal m_zoom = 1;
     qreal m_weight = 1.5;
     bool m_dots = false;
-    QColor m_line, m_edge, m_text, m_crown, m_warning, m_critical;
+    QColor m_line, m_edge, m_text, m_crown, m_warning, m_critical, m_good, m_accent;
     int m_drawnDots = 0;
     QHash<QString, QImage> m_images; ///< of the dots, at this size and in these colours
     QString m_imagesFor;

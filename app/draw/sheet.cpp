@@ -11,7 +11,8 @@ namespace baton {
 
 namespace {
 
-constexpr qreal kSheetMargin = 24; ///< lines of rings reach to the left of the first card
+constexpr qreal kSheetMargin = 32; ///< lines of rings reach to the left of the first card
+constexpr qreal kBandLabel = 112;
 constexpr qreal kSheetHead = 28;
 constexpr int kSheetDpi = 96;
 constexpr qreal kLeastPrintScale = 0.6; ///< the small texts are then 5 pt high
@@ -35,20 +36,28 @@ void paintCard(QPainter &painter, const Sheet &sheet, const Sheet::Card &card)
     painter.setPen(QPen(card.frame, card.isStrong ? 2 : 1));
     painter.setBrush(card.ground);
     painter.drawRoundedRect(card.place, 6, 6);
-    if (card.center.isValid())
-        painter.fillRect(QRectF(card.place.x() + 3, card.place.y() + 4, 4, card.place.height() - 8), card.center);
     QRectF line = card.place.adjusted(12, 6, -12, -6);
     line.setHeight(line.height() / 3);
     painter.setPen(Qt::black);
+    painter.setFont(fontOf(sheet, 11));
+    paintText(painter, line, Qt::AlignRight, card.measure);
+    paintText(painter, line.translated(0, line.height()), Qt::AlignLeft, card.state);
+    paintText(painter, line.translated(0, 2 * line.height()), Qt::AlignLeft, card.about);
+    line.setWidth(line.width() - painter.fontMetrics().horizontalAdvance(card.measure));
     painter.setFont(fontOf(sheet, 13, QFont::Bold));
     paintText(painter, line, Qt::AlignLeft, card.title);
-    painter.setFont(fontOf(sheet, 11));
-    line.translate(0, line.height());
-    paintText(painter, line, Qt::AlignLeft, card.about);
-    line.translate(0, line.height());
-    paintText(painter, line, Qt::AlignRight, card.measure);
-    line.setWidth(line.width() - painter.fontMetrics().horizontalAdvance(card.measure));
-    paintText(painter, line, Qt::AlignLeft, card.state);
+}
+
+void paintBand(QPainter &painter, const Sheet &sheet, const Sheet::Band &band)
+{
+    const QRectF place(-kBandLabel - kSheetMargin / 2, band.top, sheet.size.width() + kBandLabel + kSheetMargin,
+                       band.height);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(QColor(0xf1, 0xf2, 0xf5));
+    painter.drawRoundedRect(place, 8, 8);
+    painter.setPen(Qt::black);
+    painter.setFont(fontOf(sheet, 13, QFont::Bold));
+    paintText(painter, {place.x() + 12, place.y() + 6, kBandLabel - 24, kSheetHead}, Qt::AlignLeft, band.name);
 }
 
 void paintLines(QPainter &painter, const QList<QPolygonF> &lines, const QPen &pen)
@@ -59,18 +68,19 @@ void paintLines(QPainter &painter, const QList<QPolygonF> &lines, const QPen &pe
         painter.drawPolyline(line);
 }
 
-/// Paints the cards that touch `part`, and the lines.
+/// Paints the cards that touch `part`, and the bands and lines.
 void paintDrawing(QPainter &painter, const Sheet &sheet, const QRectF &part)
 {
-    using namespace ui;
     const auto pen = [](Qt::GlobalColor color, qreal width, Qt::PenStyle style = Qt::SolidLine) {
         return QPen(color, width, style, Qt::FlatCap, Qt::MiterJoin);
     };
-    paintLines(painter, sheet.edges[EdgeStyle::Double], pen(Qt::darkGray, 4));
-    paintLines(painter, sheet.edges[EdgeStyle::Double], pen(Qt::white, 1.5));
-    paintLines(painter, sheet.edges[EdgeStyle::Solid], pen(Qt::darkGray, 1.5));
-    paintLines(painter, sheet.edges[EdgeStyle::Dotted], pen(Qt::darkYellow, 1.5, Qt::DotLine));
-    paintLines(painter, sheet.edges[EdgeStyle::Dashed], pen(Qt::darkRed, 1.5, Qt::DashLine));
+    const std::array pens{pen(Qt::darkGray, 1.5), pen(Qt::darkRed, 1.5, Qt::DashLine),
+                          pen(Qt::darkYellow, 1.5, Qt::DotLine), pen(Qt::darkGreen, 3),
+                          pen(Qt::darkBlue, 3)}; // by ui::EdgeStyle
+    for (const Sheet::Band &band : sheet.bands)
+        paintBand(painter, sheet, band);
+    for (const auto style : kPaintOrder)
+        paintLines(painter, sheet.edges.at(style), pens.at(style));
     for (const Sheet::Card &card : sheet.cards) {
         if (card.place.intersects(part))
             paintCard(painter, sheet, card);
@@ -86,7 +96,8 @@ void paintHead(QPainter &painter, const Sheet &sheet, const QRectF &box, const Q
 
 QRectF wholeOf(const Sheet &sheet)
 {
-    return QRectF({}, sheet.size).adjusted(-kSheetMargin, -kSheetMargin, kSheetMargin, kSheetMargin);
+    const qreal left = kSheetMargin + (sheet.bands.isEmpty() ? 0 : kBandLabel);
+    return QRectF({}, sheet.size).adjusted(-left, -kSheetMargin, kSheetMargin, kSheetMargin);
 }
 
 } // namespace

@@ -14,15 +14,19 @@ namespace baton {
 struct Sheet {
     struct Card {
         QRectF place;
-        QString title, about, state, measure;
+        QString title, state, about, measure;
         QColor frame, ground;
         bool isStrong = false; ///< its frame is thick
-        QColor center;         ///< the mark of its data centre; invalid for none
+    };
+    struct Band {
+        QString name;
+        qreal top = 0, height = 0;
     };
     QString title, fontFamily;
     QSizeF size; ///< of cards and lines together
     QList<Card> cards;
     EdgeLists edges;
+    QList<Band> bands{};
 };
 
 QByteArray svgOf(const Sheet &sheet);

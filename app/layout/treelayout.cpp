@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/layout/treelayout.h"
 
+#include <QHash>
 #include <algorithm>
 #include <cmath>
 #include <limits>
@@ -11,84 +12,93 @@ namespace baton {
 
 namespace {
 
-constexpr double kAspect = 1.6; ///< width to height, as screens are
+constexpr double kAspect = 1.8; ///< width to height, as the canvas is
 /// Subtrees are stacked in one column up to the height of this many nodes.
 constexpr int kTallestColumn = 16;
 constexpr int kMostColumns = 24;
+/// A band is at least this part of the whole height, so that its label fits beside it when the servers are dots.
+constexpr qsizetype kThinnestBand = 16;
 
-/// Places nodes in three passes: the children of each node, the height of each subtree (leaves first), the positions
-/// (roots first). Without recursion, because chains may be long.
+/// Gives each node a column of one lattice, so that the gaps between the columns are free from top to bottom, and a line
+/// can reach any band. Then it stacks each band by itself. Without recursion, because chains may be long.
 class Arranger
 {
 public:
-    Arranger(const QList<int> &parents, const LayoutMetrics &metrics)
+    Arranger(const QList<int> &parents, const LayoutMetrics &metrics, const QList<int> &bands)
         : m_parents(parents)
         , m_metrics(metrics)
+        , m_bands(bands)
         , m_count(int(parents.size()))
         , m_children(m_count)
-        , m_subtrees(m_count)
-        , m_blocks(m_count)
-        , m_inBlock(m_count, false)
-        , m_sizes(m_count)
-        , m_columns(m_count, 1)
-        , m_tops(m_count)
+        , m_cells(m_count)
     {
+        m_layout.size = {0, 0};
         m_layout.places.resize(m_count);
         m_layout.depths.resize(m_count);
         m_layout.ringPlaces.resize(m_count);
-        m_layout.blockColumns.resize(m_count);
-        m_layout.lifts.resize(m_count);
+        m_layout.routes.resize(m_count);
     }
 
     Layout run()
     {
         findRings();
         gatherChildren();
-        measure();
-        place();
+        chooseColumns();
+        gatherParts();
+        measureParts();
+        placeBands();
+        placeParts();
+        separateLines(m_parents, m_metrics, m_layout);
         return m_layout;
     }
 
 private:
-    struct Block {
-        int columns = 0;
-        int rows = 0;
+    /// A node's place among its siblings, which is the same in every band.
+    struct Cell {
+        QSize size{1, 1};     ///< of its subtree, in columns and rows
+        bool inBlock = false; ///< in the block of leaves, which is below the grid of subtrees
+        int rank = 0;         ///< among the leaves of its block that are in the same band
+        int peers = 0;        ///< how many those are
+        int offset = 0;       ///< in columns, from the first one of the block or grid
     };
-    /// Subtrees side by side: the width of each column, the height of each row.
-    struct Grid {
-        QList<double> widths, heights;
-        double width = 0, height = 0; ///< with the gaps between
+    /// The nodes of a subtree that are in one band. If its root is in another band, the root's place stays empty, and
+    /// so no line from there meets the line of another master.
+    struct Part {
+        int node = 0, band = 0;
+        int parent = -1;
+        double top = 0;               ///< from the top of its block or grid, and after placeParts() of the drawing
+        double height = 0;            ///< with the gap below
+        double gridHeight = 0;        ///< of its children's grid
+        std::array<bool, 2> isWide{}; ///< the grid and the block: it has several columns, and a line above them
+        QList<int> children{};
     };
 
-    /// The gap between the rows of a grid. Subtrees side by side need more room to be told apart.
-    double gapWith(int columns) const { return m_metrics.rowGap * (columns > 1 ? 3 : 1); }
     double step() const { return m_metrics.nodeHeight + m_metrics.rowGap; }
+    double pitch() const { return m_metrics.nodeWidth + m_metrics.columnGap; }
+    int bandOf(int node) const { return m_bands.value(node); }
     bool isLeaf(int node) const { return m_children[node].isEmpty(); }
     bool hasMaster(int node) const { return m_parents[node] >= 0 && m_layout.ringPlaces[node] == 0; }
 
     void findRings();
     void gatherChildren();
-    void measure();
-    void place();
-    void placeChildren(int node, double top);
-    double placeSubtrees(int node, double x, double top);
-    void placeBlock(int node, double x, double top);
-    Block blockOf(int node) const;
-    Grid gridOf(int node, int columns) const;
-    int bestColumns(int node) const;
-    QSizeF sizeOfChildren(int node) const;
+    void chooseColumns();
+    void rank(const QList<int> &siblings);
+    QSize spread(const QList<int> &siblings, int columns);
+    int bestColumns(const QList<int> &subtrees);
+    void gatherParts();
+    void measureParts();
+    double stack(Part &part, bool inBlock);
+    void placeBands();
+    void placeParts();
 
     const QList<int> &m_parents;
     const LayoutMetrics m_metrics;
+    const QList<int> &m_bands;
     const int m_count;
     QList<QList<int>> m_children;
-    QList<QList<int>> m_subtrees; ///< the children that are not in a block
-    QList<QList<int>> m_blocks;   ///< the leaves that stand in a block
-    QList<bool> m_inBlock;
-    QList<QSizeF> m_sizes; ///< of the subtree
-    QList<int> m_columns;  ///< in which a node's subtrees stand
-    QList<double> m_tops;  ///< of the subtree
-    QList<int> m_order;    ///< masters before their replicas
+    QList<Cell> m_cells;
+    QList<int> m_order;  ///< masters before their replicas
+    QList<Part> m_parts; ///< in the same order
     QList<int> m_roots;
     Layout m_layout;
 };
@@ -141,47 +151,45 @@ void Arranger::gatherChildren()
         m_order += m_children[m_order[i]];
 }
 
-Arranger::Block Arranger::blockOf(int node) const
+void Arranger::rank(const QList<int> &siblings)
 {
-    const double count = double(m_blocks[node].size());
-    if (count == 0)
-        return {};
-    const double column = m_metrics.nodeWidth + m_metrics.blockGap();
-    const int rows = std::max(1, int(std::ceil(std::sqrt(count * column / (kAspect * step())))));
-    return {int(std::ceil(count / rows)), rows};
+    QHash<int, int> counts;
+    for (const int node : siblings)
+        m_cells[node].rank = counts[bandOf(node)]++;
+    for (const int node : siblings)
+        m_cells[node].peers = counts[bandOf(node)];
 }
 
-Arranger::Grid Arranger::gridOf(int node, int columns) const
+/// Spreads the siblings over that many columns, so that each band has its share of each. Returns their size, as if there
+/// were no bands. A block is filled column by column, and a grid row by row.
+QSize Arranger::spread(const QList<int> &siblings, int columns)
 {
-    const QList<int> &subtrees = m_subtrees[node];
-    Grid grid;
-    if (subtrees.isEmpty())
-        return grid;
-    const int rows = (int(subtrees.size()) + columns - 1) / columns;
-    grid.widths.resize((subtrees.size() + rows - 1) / rows);
-    grid.heights.resize(rows);
-    for (int i = 0; i < subtrees.size(); ++i) {
-        const QSizeF &size = m_sizes[subtrees[i]];
-        grid.widths[i / rows] = std::max(grid.widths[i / rows], size.width());
-        grid.heights[i % rows] = std::max(grid.heights[i % rows], size.height());
+    QList<int> widths(columns), heights(columns), offsets(columns), chosen;
+    for (const int node : siblings) {
+        const Cell &cell = m_cells[node];
+        const int column =
+            cell.inBlock ? cell.rank / ((cell.peers + columns - 1) / columns) : int(chosen.size()) % columns;
+        chosen << column;
+        widths[column] = std::max(widths[column], cell.size.width());
+        heights[column] += cell.size.height();
     }
-    grid.width =
-        std::accumulate(grid.widths.begin(), grid.widths.end(), double(grid.widths.size() - 1) * m_metrics.columnGap);
-    grid.height = std::accumulate(grid.heights.begin(), grid.heights.end(), double(rows - 1) * gapWith(columns));
-    return grid;
+    std::exclusive_scan(widths.cbegin(), widths.cend(), offsets.begin(), 0);
+    for (qsizetype i = 0; i < siblings.size(); ++i)
+        m_cells[siblings[i]].offset = offsets[chosen[i]];
+    return {offsets.last() + widths.last(), std::ranges::max(heights)};
 }
 
 /// The number of columns that brings the drawing of the subtrees closest to the shape of a screen.
-int Arranger::bestColumns(int node) const
+int Arranger::bestColumns(const QList<int> &subtrees)
 {
-    const int count = int(m_subtrees[node].size());
-    if (count < 3 || gridOf(node, 1).height <= kTallestColumn * step())
+    const int count = int(subtrees.size());
+    if (count < 3 || spread(subtrees, 1).height() <= kTallestColumn)
         return 1;
     int best = 1;
     double least = std::numeric_limits<double>::max();
     for (int columns = 1; columns <= std::min(count, kMostColumns); ++columns) {
-        const Grid grid = gridOf(node, columns);
-        const double miss = std::abs(std::log(grid.width / grid.height / kAspect));
+        const QSize size = spread(subtrees, columns);
+        const double miss = std::abs(std::log(size.width() * pitch() / (size.height() * step()) / kAspect));
         if (miss < least) {
             least = miss;
             best = columns;
@@ -190,108 +198,135 @@ int Arranger::bestColumns(int node) const
     return best;
 }
 
-QSizeF Arranger::sizeOfChildren(int node) const
-{
-    const Grid grid = gridOf(node, m_columns[node]);
-    const Block block = blockOf(node);
-    const double column = m_metrics.nodeWidth + m_metrics.blockGap();
-    const double width = std::max(grid.width, block.columns > 0 ? block.columns * column - m_metrics.blockGap() : 0);
-    const double between = block.rows > 0 && !grid.heights.isEmpty() ? m_metrics.rowGap : 0;
-    return {width, grid.height + between + (block.rows > 0 ? block.rows * step() - m_metrics.rowGap : 0)};
-}
-
-void Arranger::measure()
+void Arranger::chooseColumns()
 {
     for (auto node = m_order.crbegin(); node != m_order.crend(); ++node) {
         const QList<int> &children = m_children[*node];
-        const auto leaves = std::count_if(children.begin(), children.end(), [&](int child) { return isLeaf(child); });
+        if (children.isEmpty())
+            continue;
+        const auto leaves = std::ranges::count_if(children, [this](int child) { return isLeaf(child); });
+        QList<int> grid, block;
         for (const int child : children) {
-            m_inBlock[child] = leaves > kLeavesInAColumn && isLeaf(child);
-            (m_inBlock[child] ? m_blocks : m_subtrees)[*node] << child;
+            m_cells[child].inBlock = leaves > kLeavesInAColumn && isLeaf(child);
+            (m_cells[child].inBlock ? block : grid) << child;
         }
-        m_columns[*node] = bestColumns(*node);
-        const QSizeF inner = sizeOfChildren(*node);
-        const double beside = inner.width() > 0 ? m_metrics.columnGap + inner.width() : 0;
-        m_sizes[*node] = {m_metrics.nodeWidth + beside, std::max(m_metrics.nodeHeight, inner.height())};
+        rank(block);
+        const int blockColumns = int(std::lround(std::sqrt(double(block.size()) * step() * kAspect / pitch())));
+        const QSize above = spread(grid, bestColumns(grid)), below = spread(block, std::max(1, blockColumns));
+        m_cells[*node].size = {1 + std::max(above.width(), below.width()), above.height() + below.height()};
     }
-}
-
-void Arranger::placeBlock(int node, double x, double top)
-{
-    const QList<int> &leaves = m_blocks[node];
-    const Block block = blockOf(node);
-    for (int i = 0; i < leaves.size(); ++i) {
-        const int column = i / block.rows;
-        const int leaf = leaves[i];
-        m_layout.blockColumns[leaf] = column;
-        m_layout.lifts[leaf] = (i % block.rows) * step();
-        m_layout.depths[leaf] = m_layout.depths[node] + 1;
-        m_layout.places[leaf] = {x + column * (m_metrics.nodeWidth + m_metrics.blockGap()),
-                                 top + (i % block.rows) * step()};
-    }
-}
-
-/// Returns the y at which the next thing below these subtrees can begin.
-double Arranger::placeSubtrees(int node, double x, double top)
-{
-    const QList<int> &subtrees = m_subtrees[node];
-    const Grid grid = gridOf(node, m_columns[node]);
-    const auto rows = grid.heights.size();
-    double left = x, y = top;
-    for (int i = 0; i < subtrees.size(); ++i) {
-        const int child = subtrees[i];
-        const int column = int(i / rows);
-        if (i % rows == 0 && column > 0) {
-            left += grid.widths[column - 1] + m_metrics.columnGap;
-            y = top;
+    QList<int> columns(m_count);
+    for (const int node : std::as_const(m_order)) {
+        if (hasMaster(node)) {
+            columns[node] = columns[m_parents[node]] + 1 + m_cells[node].offset;
+            m_layout.depths[node] = m_layout.depths[m_parents[node]] + 1;
         }
-        m_layout.depths[child] = m_layout.depths[node] + 1;
-        m_layout.blockColumns[child] = column;
-        m_layout.lifts[child] = y - top + (m_sizes[child].height() - m_metrics.nodeHeight) / 2;
-        m_layout.places[child].setX(left);
-        m_tops[child] = y;
-        y += grid.heights[i % rows] + gapWith(m_columns[node]);
+        m_layout.places[node].setX(columns[node] * pitch());
+        m_layout.size.setWidth(std::max(m_layout.size.width(), m_layout.places[node].x() + m_metrics.nodeWidth));
     }
-    return subtrees.isEmpty() ? top : top + grid.height + m_metrics.rowGap;
 }
 
-void Arranger::placeChildren(int node, double top)
+void Arranger::gatherParts()
 {
-    const double height = m_sizes[node].height();
-    const double x = m_layout.places[node].x() + m_metrics.nodeWidth + m_metrics.columnGap;
-    const double y = placeSubtrees(node, x, top + (height - sizeOfChildren(node).height()) / 2);
-    placeBlock(node, x, y);
-    m_layout.places[node].setY(top + (height - m_metrics.nodeHeight) / 2);
+    QList<QList<int>> bandsBelow(m_count); // of each subtree, sorted
+    for (auto node = m_order.crbegin(); node != m_order.crend(); ++node) {
+        QList<int> &bands = bandsBelow[*node] << bandOf(*node);
+        std::ranges::sort(bands);
+        bands.erase(std::unique(bands.begin(), bands.end()), bands.end());
+        if (hasMaster(*node))
+            bandsBelow[m_parents[*node]] += bands;
+    }
+    QList<int> firstParts(m_count);
+    for (const int node : std::as_const(m_order)) {
+        firstParts[node] = int(m_parts.size());
+        for (const int band : std::as_const(bandsBelow[node])) {
+            Part part{node, band};
+            if (hasMaster(node)) {
+                const QList<int> &bands = bandsBelow[m_parents[node]];
+                part.parent = firstParts[m_parents[node]] + int(std::ranges::lower_bound(bands, band) - bands.begin());
+                m_parts[part.parent].children << int(m_parts.size());
+            }
+            m_parts << part;
+        }
+    }
 }
 
-void Arranger::place()
+/// Stacks the children of a part's block or grid in their columns, and returns the height of that.
+double Arranger::stack(Part &part, bool inBlock)
 {
+    QHash<int, double> heights;
+    double tallest = 0;
+    for (const int index : std::as_const(part.children)) {
+        Part &child = m_parts[index];
+        const Cell &cell = m_cells[child.node];
+        if (cell.inBlock != inBlock)
+            continue;
+        double &height = heights[cell.offset];
+        child.top = std::exchange(height, height + child.height);
+        tallest = std::max(tallest, height);
+        part.isWide.at(inBlock) |= cell.offset > 0;
+    }
+    return tallest + (part.isWide.at(inBlock) ? m_metrics.rowGap : 0);
+}
+
+void Arranger::measureParts()
+{
+    for (auto part = m_parts.rbegin(); part != m_parts.rend(); ++part) {
+        part->gridHeight = stack(*part, false);
+        part->height = std::max(step(), part->gridHeight + stack(*part, true));
+    }
+}
+
+/// Places the bands, and the parts of the roots in them.
+void Arranger::placeBands()
+{
+    QList<double> heights(m_bands.isEmpty() ? 1 : std::ranges::max(m_bands) + 1);
+    for (Part &part : m_parts) {
+        if (part.parent < 0)
+            part.top = std::exchange(heights[part.band], heights[part.band] + part.height);
+    }
+    const double padding = m_bands.isEmpty() ? 0 : m_metrics.rowGap;
+    const double least =
+        std::reduce(heights.cbegin(), heights.cend()) / double(std::max(kThinnestBand, heights.size()));
+    QList<double> tops;
     double top = 0;
-    int before = -1;
-    for (const int root : m_roots) {
-        const bool sameRing = m_layout.ringPlaces[root] > 1;
-        const bool bothAlone = before >= 0 && isLeaf(before) && isLeaf(root);
-        if (before >= 0)
-            top += m_metrics.rowGap * (sameRing || bothAlone ? 1 : 2);
-        m_tops[root] = top;
-        top += m_sizes[root].height();
-        before = root;
+    for (const double filled : std::as_const(heights)) {
+        const double height = std::max(0.0, std::max(filled, least) - m_metrics.rowGap) + 2 * padding;
+        tops << top + padding + std::max(0.0, least - filled) / 2;
+        if (!m_bands.isEmpty())
+            m_layout.bands << QRectF(0, top, m_layout.size.width(), height);
+        m_layout.size.setHeight(top + height);
+        top += height + padding / 2;
     }
-    for (const int node : m_order) {
-        if (!m_inBlock[node])
-            placeChildren(node, m_tops[node]);
+    for (Part &part : m_parts) {
+        if (part.parent < 0)
+            part.top += tops[part.band];
     }
-    double width = 0;
-    for (const QPointF &at : m_layout.places)
-        width = std::max(width, at.x() + m_metrics.nodeWidth);
-    m_layout.size = {width, top};
+}
+
+void Arranger::placeParts()
+{
+    for (Part &part : m_parts) {
+        const Cell &cell = m_cells[part.node];
+        double line = 0; // above its block or grid
+        if (part.parent >= 0) {
+            const Part &parent = m_parts[part.parent];
+            line = parent.top + (cell.inBlock ? parent.gridHeight : 0);
+            part.top += line + (parent.isWide.at(cell.inBlock) ? m_metrics.rowGap : 0);
+        }
+        if (part.band != bandOf(part.node))
+            continue;
+        const double y = part.top + (part.height - step()) / 2;
+        m_layout.places[part.node].setY(y);
+        m_layout.routes[part.node].lift = cell.offset > 0 ? y - line : 0;
+    }
 }
 
 } // namespace
 
-Layout arrange(const QList<int> &parents, const LayoutMetrics &metrics)
+Layout arrange(const QList<int> &parents, const LayoutMetrics &metrics, const QList<int> &bands)
 {
-    return Arranger(parents, metrics).run();
+    return Arranger(parents, metrics, bands).run();
 }
 
 } // namespace baton

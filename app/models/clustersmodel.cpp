@@ -48,7 +48,6 @@ static constexpr Role<ClusterSummary> kClusterRoles[] = {
     {"gateWhySaid", [](const C &c) -> QVariant { return c.gateWhySaid; }},
     {"readiness", readinessOf},
     {"statement", statementOf},
-    {"acknowledgers", [](const C &c) -> QVariant { return c.acknowledgers; }},
     {"worstLagSeconds", [](const C &c) { return orNull(c.worstLagSeconds); }},
     {"problemCount", [](const C &c) -> QVariant { return c.problemCount; }},
     {"downtimedCount", [](const C &c) -> QVariant { return c.downtimedCount; }},

@@ -14,6 +14,8 @@ static constexpr Role<ServerFacts> kFactRoles[] = {
     {"role", [](const F &f) -> QVariant { return int(f.role); }},
     {"state", [](const F &f) -> QVariant { return int(f.state); }},
     {"severity", [](const F &f) -> QVariant { return int(f.severity); }},
+    {"label", [](const F &f) { return f.label.isEmpty() ? QVariant::fromValue(nullptr) : f.label.toVariantMap(); }},
+    {"roles", [](const F &f) -> QVariant { return f.roles; }},
     {"lagSeconds", [](const F &f) { return orNull(f.lagSeconds); }},
     {"delaySeconds", [](const F &f) -> QVariant { return f.delaySeconds; }},
     {"ioStopped", [](const F &f) -> QVariant { return f.ioStopped; }},

@@ -93,6 +93,14 @@ static bool explains(const KnownFinding &finding, const ServerFacts &facts)
     return facts.state == ServerState::Ok && facts.problems.isEmpty();
 }
 
+/// A service without assessments grades no server, so each fault that it reports of one is listed alike.
+static bool needsRow(const FleetState &state, const ServerFacts &facts)
+{
+    if (state.isAssessed)
+        return facts.severity > Severity::Notice;
+    return facts.downtimed ? facts.lostInRecovery : facts.state != ServerState::Ok || !facts.problems.isEmpty();
+}
+
 /// A row for each code of the server's findings, and one for its state unless a finding explains that.
 static QList<Trouble> troublesOfServer(const FleetState &state, const Trouble &own)
 {
@@ -116,8 +124,11 @@ static QList<Trouble> troublesOfServer(const FleetState &state, const Trouble &o
                 troubles << withFinding(own, warning);
         }
     }
-    if (!isExplained && (troubles.isEmpty() || facts.severity > Severity::Notice))
+    if (!isExplained && (troubles.isEmpty() || needsRow(state, facts))) {
         troubles.prepend(own);
+        if (needsRow(state, facts))
+            troubles.first().severity = std::max(own.severity, Severity::Warning);
+    }
     return troubles;
 }
 
@@ -129,7 +140,7 @@ static QList<Trouble> analysedTroubles(Store &store, const QString &cluster, Dow
     QList<Trouble> troubles;
     for (const QString &name : clusters) {
         for (const ServerFacts &facts : store.digest(name).facts) {
-            if (facts.severity > Severity::Notice || state.findings.contains(facts.key)
+            if (needsRow(state, facts) || state.findings.contains(facts.key)
                 || (facts.downtimed && downtimed == Downtimed::Listed))
                 troubles << troublesOfServer(state, troubleOf(state, facts, name));
         }
@@ -137,7 +148,7 @@ static QList<Trouble> analysedTroubles(Store &store, const QString &cluster, Dow
     std::stable_sort(troubles.begin(), troubles.end(), [](const Trouble &a, const Trouble &b) {
         // Failing masters come before servers that merely have problems.
         const auto place = [](const Trouble &t) {
-            return std::tuple(-int(t.severity), t.gate == Gate::None, t.clusterAlias, t.cluster);
+            return std::tuple(-int(t.severity), t.gate == Gate::None, t.clusterAlias, t.cluster, -int(t.facts.state));
         };
         return place(a) != place(b) ? place(a) < place(b) : a.facts.key < b.facts.key;
     });

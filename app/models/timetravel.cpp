@@ -3,6 +3,7 @@
 #include "app/models/timetravel.h"
 
 #include "app/models/factroles.h"
+#include "app/state/reading.h"
 
 #include <QJsonArray>
 
@@ -83,12 +84,14 @@ PolledModel::Rows TimeTravel::read(const QJsonValue &told)
 {
     m_changes.clear();
     m_moments.clear();
+    m_severities.clear();
     for (const QJsonValue &json : told.toArray()) {
         TopologyChange change = topologyChangeFrom(json.toObject());
         if (!change.key.isValid())
             continue;
         change.since += std::chrono::milliseconds(fleet().clockAhead);
         m_changes << change;
+        m_severities[change.key].insert(change.since, readSeverity(json[u"severity"]));
         if (const auto at = double(change.since.time_since_epoch() / 1ms); !m_moments.endsWith(at))
             m_moments << at;
     }
@@ -128,7 +131,11 @@ void TimeTravel::step(int direction)
 PolledModel::Rows TimeTravel::travel()
 {
     const auto stateAt = [this](double timeMs) {
-        return pastState(topologyAt(m_changes, wallAt(timeMs)), subject(), fleet());
+        const PastTopology topology = topologyAt(m_changes, wallAt(timeMs));
+        FleetState state = pastState(topology, subject(), fleet());
+        for (const TopologyChange &change : topology)
+            state.verdicts[change.key].insert(subject(), {m_severities.value(change.key).value(change.since)});
+        return state;
     };
     const FleetState shown = stateAt(atMs()), other = stateAt(otherMs());
     const FleetState &earlier = otherMs() <= atMs() ? other : shown, &later = otherMs() <= atMs() ? shown : other;

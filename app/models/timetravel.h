@@ -47,7 +47,8 @@ private:
     qsizetype changeAt(double timeMs) const;
 
     Store m_past{[] { return LocalMs(); }};
-    QList<TopologyChange> m_changes; ///< by this machine's clock
+    QList<TopologyChange> m_changes;                                  ///< by this machine's clock
+    QHash<InstanceKey, QMap<Wall, ui::Severity::Value>> m_severities; ///< the service's grade of each change
     QList<double> m_moments;
     std::optional<double> m_at, m_pinned;
 };

@@ -5,6 +5,7 @@
 #include "app/models/factroles.h"
 
 #include <QCollator>
+#include <cmath>
 
 namespace baton {
 
@@ -13,7 +14,7 @@ using namespace ui;
 namespace {
 
 constexpr int kDefaultMoveMs = 250;
-constexpr const char *kPlaceRoles[] = {"x", "y", "w", "h", "depth"};
+constexpr const char *kPlaceRoles[] = {"x", "y", "w", "h", "depth", "move"};
 constexpr int kFirstFact = int(std::size(kPlaceRoles));
 
 QByteArrayList roleList()
@@ -22,6 +23,16 @@ QByteArrayList roleList()
     for (const char *name : kPlaceRoles)
         names << name;
     return names + factNames();
+}
+
+/// What is said once for the cluster; empty for a server of which it is not known.
+QVariantMap setupOf(const ServerFacts &facts)
+{
+    if (facts.version.isEmpty())
+        return {};
+    return {{QStringLiteral("version"), facts.version.section(u'-', 0, 0)},
+            {QStringLiteral("binlogFormat"), facts.binlogFormat},
+            {QStringLiteral("gtid"), facts.gtid}};
 }
 
 } // namespace
@@ -47,6 +58,7 @@ QVariant TopologyModel::data(const QModelIndex &index, int role) const
     case 2: return m_metrics.nodeWidth;
     case 3: return m_metrics.nodeHeight;
     case 4: return m_layout.depths.value(row);
+    case 5: return m_rows[row].move;
     default: return fact(m_rows[row].facts, role - Qt::UserRole - kFirstFact);
     }
 }
@@ -106,16 +118,21 @@ TopologyModel::Row TopologyModel::rowOf(const KnownServer &known, int replicas) 
     Row row;
     row.facts = factsOf(fleet(), known, replicas);
     const ServerFacts &facts = row.facts;
-    const bool replicates = known.server.instance.isReplica();
-    const KnownServerPtr master = replicates ? fleet().find(known.server.instance.replication.master) : nullptr;
-    row.orphan = replicates && (!master || fleet().clusterOf(*master) != fleet().clusterOf(known));
+    row.presentSource = presentSourceOf(known);
+    row.plannedSource = m_plan.sourceOf(known);
+    row.move = m_plan.moveOf(known.key());
+    const KnownServerPtr master = fleet().find(row.presentSource);
     const bool masterGone = master && (master->contact == Contact::Unreachable || master->contact == Contact::Hanging);
-    if (facts.state == ServerState::NotReplicating)
+    if (showsPlan() && !row.move.isEmpty())
+        row.edge = EdgeStyle::Planned;
+    else if (facts.state == ServerState::NotReplicating)
         row.edge = EdgeStyle::Dashed;
     else if (facts.state >= ServerState::Connecting || masterGone || facts.state == ServerState::Unknown)
         row.edge = EdgeStyle::Dotted;
     else if (facts.semiSyncReplica == ui::SemiSync::Active)
-        row.edge = EdgeStyle::Double;
+        row.edge = EdgeStyle::Thick;
+    if (m_planView == Afterwards)
+        row.facts = m_plan.foreseen(row.facts);
     return row;
 }
 
@@ -123,6 +140,8 @@ TopologyModel::Row TopologyModel::rowOf(const KnownServer &known, int replicas) 
 QList<TopologyModel::Row> TopologyModel::wanted() const
 {
     QSet<InstanceKey> members = fleet().members.value(m_cluster);
+    for (const InstanceKey &key : m_plan.keys()) // while a plan runs, a server may be in another cluster for a moment
+        members << key;
     const QHash<InstanceKey, int> counts = replicaCounts(fleet(), m_cluster);
     QList<InstanceKey> keys;
     for (const Row &row : m_rows) {
@@ -139,40 +158,99 @@ QList<TopologyModel::Row> TopologyModel::wanted() const
 
 void TopologyModel::rebuild()
 {
+    const bool awaited = awaitsMoves();
+    m_plan = PlannedTree(m_planned, fleet(), m_cluster);
     sync(m_rows, wanted(), [](const Row &row) { return row.facts.key; });
     m_index.clear();
     for (int i = 0; i < m_rows.size(); ++i)
         m_index.insert(m_rows[i].facts.key, i);
-    rereadParents();
+    findParents();
+    findBands();
+    m_order = byName();
+    m_sizes.clear();
     arrangeRows();
+    findShared();
     findWorst();
+    if (awaited != awaitsMoves())
+        Q_EMIT awaitsMovesChanged();
 }
 
-bool TopologyModel::rereadParents()
+void TopologyModel::findParents()
 {
-    QList<int> parents;
-    QMap<QString, QList<int>> groups;
+    m_parents.clear();
+    m_groups.clear();
     for (const Row &row : std::as_const(m_rows)) {
-        const KnownServerPtr known = fleet().find(row.facts.key);
-        const bool replicates = known && known->server.instance.isReplica();
-        parents << (replicates ? m_index.value(known->server.instance.replication.master, -1) : -1);
-        if (known && parents.last() < 0 && known->server.instance.group.isMember())
-            groups[known->server.instance.group.name] << int(parents.size()) - 1;
+        m_parents << m_index.value(sourceOf(row), -1);
+        if (m_parents.last() < 0 && !row.facts.group.isEmpty())
+            m_groups[row.facts.group] << int(m_parents.size()) - 1;
     }
-    const bool regrouped = std::exchange(m_groups, groups) != groups;
-    return std::exchange(m_parents, parents) != m_parents || regrouped;
+}
+
+/// By name, so that a new master moves no band. The servers without a data centre come last.
+void TopologyModel::findBands()
+{
+    QSet<QString> names;
+    for (const Row &row : std::as_const(m_rows))
+        names << row.facts.dataCenter;
+    const bool hasRest = names.remove({});
+    m_centers = m_isBanded ? names.values() : QStringList();
+    m_centers.sort();
+    if (hasRest && !m_centers.isEmpty())
+        m_centers << QString();
+}
+
+void TopologyModel::findShared()
+{
+    QMap<QString, QHash<QString, int>> counts;
+    QVariantMap shared;
+    const auto known = std::ranges::count_if(m_rows, [](const Row &row) { return !row.facts.version.isEmpty(); });
+    for (const Row &row : std::as_const(m_rows)) {
+        const QVariantMap setup = setupOf(row.facts);
+        for (const auto &[name, value] : setup.asKeyValueRange()) {
+            if (++counts[name][value.toString()] == known / 2 + 1)
+                shared.insert(name, value);
+        }
+    }
+    const auto isUniform = [&counts](const QString &name) { return counts[name].size() == 1; };
+    shared.insert(QStringLiteral("isUniform"), std::ranges::all_of(shared.keys(), isUniform));
+    if (std::exchange(m_shared, shared) != shared)
+        Q_EMIT sharedChanged();
+}
+
+void TopologyModel::setBanded(bool banded)
+{
+    if (std::exchange(m_isBanded, banded) == banded)
+        return;
+    Q_EMIT bandedChanged();
+    rebuild();
+}
+
+void TopologyModel::setPlanned(const QVariantList &servers)
+{
+    if (std::exchange(m_planned, servers) == servers)
+        return;
+    Q_EMIT plannedChanged();
+    rebuild();
+}
+
+void TopologyModel::setPlanView(PlanView view)
+{
+    if (std::exchange(m_planView, view) == view)
+        return;
+    Q_EMIT planViewChanged();
+    if (!m_plan.isEmpty())
+        rebuild();
 }
 
 void TopologyModel::update(const QSet<InstanceKey> &servers)
 {
-    if (rereadParents()) { // roles and replica counts of other servers may have changed, too
-        rebuild();
-        return;
-    }
-    bool edges = false;
+    bool edges = false, isOutdated = false;
     const auto reread = [&](int at) {
-        Row fresh = rowOf(*fleet().find(m_rows[at].facts.key), m_rows[at].facts.replicaCount);
-        edges |= fresh.edge != m_rows[at].edge || fresh.orphan != m_rows[at].orphan;
+        const Row &old = m_rows[at];
+        Row fresh = rowOf(*fleet().find(old.facts.key), old.facts.replicaCount);
+        edges |= fresh.edge != old.edge;
+        isOutdated |= fresh.presentSource != old.presentSource || fresh.facts.group != old.facts.group
+            || fresh.facts.dataCenter != old.facts.dataCenter || setupOf(fresh.facts) != setupOf(old.facts);
         if (std::exchange(m_rows[at], fresh) != m_rows[at])
             Q_EMIT dataChanged(index(at), index(at));
     };
@@ -188,6 +266,10 @@ void TopologyModel::update(const QSet<InstanceKey> &servers)
             if (m_parents[child] == at)
                 reread(child);
         }
+    }
+    if (isOutdated) { // the places, roles and replica counts of other servers may have changed, too
+        rebuild();
+        return;
     }
     if (edges)
         redrawEdges();
@@ -215,37 +297,38 @@ QList<int> TopologyModel::byName() const
     return order;
 }
 
-/// The parents of the rows in that order, as places in it.
-QList<int> TopologyModel::parentsBy(const QList<int> &order) const
+/// By row.
+Layout TopologyModel::layoutOf(bool isPlanned, const LayoutMetrics &metrics) const
 {
-    QList<int> rank(order.size()), parents(order.size());
-    for (int place = 0; place < order.size(); ++place)
-        rank[order[place]] = place;
-    for (int place = 0; place < order.size(); ++place) {
-        const int parent = m_parents[order[place]];
-        parents[place] = parent < 0 ? -1 : rank[parent];
+    QList<int> rank(m_order.size()), parents, bands;
+    for (int place = 0; place < m_order.size(); ++place)
+        rank[m_order[place]] = place;
+    for (const int row : m_order) {
+        const int parent = m_index.value(isPlanned ? m_rows[row].plannedSource : m_rows[row].presentSource, -1);
+        parents << rank.value(parent, -1);
+        if (!m_centers.isEmpty())
+            bands << int(m_centers.indexOf(m_rows[row].facts.dataCenter));
     }
     // The layout keeps the members of a loop together, so a group is placed as one.
     for (const QList<int> &members : m_groups) {
         for (qsizetype i = 0; i < members.size(); ++i)
             parents[rank[members[i]]] = rank[members[(i + 1) % members.size()]];
     }
-    return parents;
-}
-
-void TopologyModel::arrangeRows()
-{
-    m_order = byName();
-    const Layout sorted = arrange(parentsBy(m_order), m_metrics);
+    const Layout sorted = arrange(parents, metrics, bands);
     Layout layout = sorted;
     for (int place = 0; place < m_order.size(); ++place) {
         const int row = m_order[place];
         layout.places[row] = sorted.places[place];
         layout.depths[row] = sorted.depths[place];
         layout.ringPlaces[row] = sorted.ringPlaces[place];
-        layout.blockColumns[row] = sorted.blockColumns[place];
-        layout.lifts[row] = sorted.lifts[place];
+        layout.routes[row] = sorted.routes[place];
     }
+    return layout;
+}
+
+void TopologyModel::arrangeRows()
+{
+    const Layout layout = layoutOf(showsPlan(), m_metrics);
     const QSizeF before = std::exchange(m_layout, layout).size;
     startGlide();
     if (before != m_layout.size)
@@ -276,8 +359,6 @@ void TopologyModel::setMetric(double LayoutMetrics::*metric, double value)
     arrangeRows();
 }
 
-using namespace ui;
-
 void TopologyModel::setMoveMs(int duration)
 {
     if (duration < 0 || duration == m_glide.duration())
@@ -302,11 +383,12 @@ void TopologyModel::startGlide()
         moves |= m_from[i] != m_layout.places[i];
     }
     m_at = m_from;
+    m_bandFrom = m_bandAt;
     m_glide.stop();
-    if (moves && m_glide.duration() > 0)
+    const bool glides = moves && m_glide.duration() > 0;
+    glide(glides ? 0 : 1);
+    if (glides)
         m_glide.start();
-    else
-        glide(1);
 }
 
 void TopologyModel::glide(double progress)
@@ -315,6 +397,13 @@ void TopologyModel::glide(double progress)
         return;
     for (int i = 0; i < m_rows.size(); ++i)
         m_at[i] = m_from[i] + (m_layout.places[i] - m_from[i]) * progress;
+    m_bandAt.clear();
+    for (qsizetype i = 0; i < m_layout.bands.size(); ++i) {
+        const QRectF to = m_layout.bands[i], from = m_bandFrom.value(m_centers[i], to);
+        m_bandAt.insert(
+            m_centers[i],
+            {0, std::lerp(from.y(), to.y(), progress), to.width(), std::lerp(from.height(), to.height(), progress)});
+    }
     if (!m_rows.isEmpty()) {
         constexpr int kX = Qt::UserRole, kDepth = Qt::UserRole + 4;
         Q_EMIT dataChanged(index(0), index(int(m_rows.size()) - 1), {kX, kX + 1, kX + 2, kX + 3, kDepth});
@@ -328,9 +417,9 @@ void TopologyModel::redrawEdges()
 {
     QList<EdgeStyle::Value> styles;
     QList<bool> orphans;
-    for (const Row &row : std::as_const(m_rows)) {
-        styles << row.edge;
-        orphans << row.orphan;
+    for (int row = 0; row < m_rows.size(); ++row) {
+        styles << m_rows[row].edge;
+        orphans << (m_parents[row] < 0 && sourceOf(m_rows[row]).isValid());
     }
     m_edges.setEdges(drawEdges(m_parents, styles, orphans, m_layout, m_at, m_metrics));
 }
@@ -366,12 +455,23 @@ QVariantList TopologyModel::groupFrames() const
 {
     QVariantList frames;
     for (const QList<int> &members : m_groups) {
-        QRectF frame;
+        QMap<qsizetype, QRectF> byBand;
         for (const int row : members)
-            frame |= placeAt(row);
-        frames << frame;
+            byBand[m_centers.indexOf(m_rows[row].facts.dataCenter)] |= placeAt(row);
+        for (const QRectF &frame : std::as_const(byBand))
+            frames << frame;
     }
     return frames;
+}
+
+QVariantList TopologyModel::bands() const
+{
+    QVariantList bands;
+    for (const QString &name : m_centers)
+        bands << QVariantMap{{QStringLiteral("name"), name},
+                             {QStringLiteral("top"), m_bandAt[name].y()},
+                             {QStringLiteral("height"), m_bandAt[name].height()}};
+    return bands;
 }
 
 QString TopologyModel::keyAt(qreal x, qreal y) const
@@ -385,7 +485,14 @@ QString TopologyModel::keyAt(qreal x, qreal y) const
 
 QSizeF TopologyModel::sizeWith(const QVector4D &metrics) const
 {
-    return arrange(parentsBy(m_order), {metrics.x(), metrics.y(), metrics.z(), metrics.w()}).size;
+    for (const auto &[asked, size] : std::as_const(m_sizes)) {
+        if (asked == metrics)
+            return size;
+    }
+    const LayoutMetrics wanted{metrics.x(), metrics.y(), metrics.z(), metrics.w()};
+    const QSizeF present = layoutOf(false, wanted).size;
+    m_sizes.append({metrics, m_plan.isEmpty() ? present : present.expandedTo(layoutOf(true, wanted).size)});
+    return m_sizes.last().second;
 }
 
 QStringList TopologyModel::keys() const
@@ -398,10 +505,11 @@ QStringList TopologyModel::keys() const
 
 QString TopologyModel::rootKey() const
 {
+    // A server that is alone may stand in a band above the master's.
+    const auto order = [this](int row) { return std::pair(!m_rows[row].facts.isTop(), m_layout.places[row].y()); };
     int root = -1;
     for (int i = 0; i < m_rows.size(); ++i) {
-        const bool candidate = m_layout.depths[i] == 0;
-        if (candidate && (root < 0 || m_layout.places[i].y() < m_layout.places[root].y()))
+        if (m_layout.depths[i] == 0 && (root < 0 || order(i) < order(root)))
             root = i;
     }
     return root < 0 ? QString() : m_rows[root].facts.key.toString();

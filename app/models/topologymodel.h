@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "app/layout/plannedtree.h"
 #include "app/models/edgesmodel.h"
 #include "app/models/storemodel.h"
 #include "app/state/facts.h"
@@ -31,8 +32,22 @@ class TopologyModel : public StoreModel
     Q_PROPERTY(bool following READ following NOTIFY clusterChanged)
     Q_PROPERTY(QVariantList groupFrames READ groupFrames NOTIFY moved)
     Q_PROPERTY(int moves READ moves NOTIFY moved)
+    Q_PROPERTY(bool banded READ isBanded WRITE setBanded NOTIFY bandedChanged)
+    Q_PROPERTY(QVariantList bands READ bands NOTIFY moved)
+    Q_PROPERTY(QVariantMap shared READ shared NOTIFY sharedChanged)
+    Q_PROPERTY(QVariantList planned READ planned WRITE setPlanned NOTIFY plannedChanged)
+    Q_PROPERTY(PlanView planView READ planView WRITE setPlanView NOTIFY planViewChanged)
+    Q_PROPERTY(bool awaitsMoves READ awaitsMoves NOTIFY awaitsMovesChanged)
 
 public:
+    /// How `planned` is drawn. The servers that it moves are marked in each view.
+    enum PlanView {
+        Present,
+        Afterwards,
+        Underway, ///< the places of afterwards, with the facts of the present
+    };
+    Q_ENUM(PlanView)
+
     TopologyModel();
 
     int rowCount(const QModelIndex &parent) const override { return parent.isValid() ? 0 : int(m_rows.size()); }
@@ -61,8 +76,20 @@ public:
     bool following() const { return m_following; }
     /// Grows with every step of an animation, so that QML bindings read the positions again.
     int moves() const { return m_moves; }
-    /// For each replication group, the rectangle that its members cover.
+    /// For each replication group, the rectangle that its members cover in each band.
     QVariantList groupFrames() const;
+    bool isBanded() const { return m_isBanded; }
+    void setBanded(bool banded);
+    /// `{name, top, height}` for each data centre, from top to bottom; none if no server has one.
+    QVariantList bands() const;
+    /// The `version`, `binlogFormat` and `gtid` that more than half of the servers have, and `isUniform` if all do.
+    QVariantMap shared() const { return m_shared; }
+    QVariantList planned() const { return m_planned; }
+    void setPlanned(const QVariantList &servers);
+    PlanView planView() const { return m_planView; }
+    void setPlanView(PlanView view);
+    /// The planned tree differs from the present one.
+    bool awaitsMoves() const { return !m_plan.isReached(); }
     /// No server is moving to another place.
     bool atRest() const { return m_glide.state() != QAbstractAnimation::Running; }
 
@@ -76,9 +103,10 @@ public:
     Q_INVOKABLE QRectF placeOf(const QString &key) const;
     /// The server at a point of the drawing; empty for none.
     Q_INVOKABLE QString keyAt(qreal x, qreal y) const;
-    /// How large the drawing would be with these metrics.
+    /// How large the drawing would be with these metrics. With a plan, both of its trees fit into that.
     Q_INVOKABLE QSizeF sizeWith(const QVector4D &metrics) const;
     const ServerFacts &factsAt(int row) const { return m_rows[row].facts; }
+    bool isMovedAt(int row) const { return !m_rows[row].move.isEmpty(); }
     QRectF placeAt(int row) const { return {m_at.value(row), QSizeF(m_metrics.nodeWidth, m_metrics.nodeHeight)}; }
 
 Q_SIGNALS:
@@ -88,6 +116,11 @@ Q_SIGNALS:
     void moveMsChanged();
     void worstKeyChanged();
     void moved();
+    void bandedChanged();
+    void sharedChanged();
+    void plannedChanged();
+    void planViewChanged();
+    void awaitsMovesChanged();
 
 protected:
     void refresh(const Changes &changes) override;
@@ -95,7 +128,8 @@ protected:
 private:
     struct Row {
         ServerFacts facts;
-        bool orphan = false; ///< replicates from a server that is not in this drawing
+        InstanceKey presentSource, plannedSource; ///< the same without a plan
+        QString move;                             ///< see PlannedTree::moveOf()
         ui::EdgeStyle::Value edge = ui::EdgeStyle::Solid;
         friend bool operator==(const Row &, const Row &) = default;
     };
@@ -104,9 +138,13 @@ private:
     void update(const QSet<InstanceKey> &servers);
     Row rowOf(const KnownServer &known, int replicas) const;
     QList<Row> wanted() const;
-    bool rereadParents();
+    bool showsPlan() const { return m_planView != Present; }
+    const InstanceKey &sourceOf(const Row &row) const { return showsPlan() ? row.plannedSource : row.presentSource; }
+    void findParents();
+    void findBands();
+    void findShared();
     QList<int> byName() const;
-    QList<int> parentsBy(const QList<int> &order) const;
+    Layout layoutOf(bool isPlanned, const LayoutMetrics &metrics) const;
     void arrangeRows();
     void setMetric(double LayoutMetrics::*metric, double value);
     void startGlide();
@@ -124,6 +162,14 @@ private:
     QList<int> m_order;                 ///< the rows in sibling order
     Layout m_layout;                    ///< by row; the final places
     QList<QPointF> m_from, m_at;        ///< by row
+    bool m_isBanded = true;
+    QStringList m_centers;                       ///< the names of the bands
+    QHash<QString, QRectF> m_bandFrom, m_bandAt; ///< by name
+    QVariantMap m_shared;
+    QVariantList m_planned;
+    PlannedTree m_plan;
+    PlanView m_planView = Present;
+    mutable QList<std::pair<QVector4D, QSizeF>> m_sizes; ///< results of sizeWith(), which each step of a zoom asks for
     bool m_following = false;
     int m_moves = 0;
     QVariantAnimation m_glide;

@@ -16,13 +16,17 @@ void DrawingFiles::saveSheet(const QString &name, const QString &title, const QS
         const auto field = [&card](const char *key) { return card.value(QLatin1StringView(key)); };
         sheet.cards << Sheet::Card{topology->placeOf(field("key").toString()),
                                    field("title").toString(),
-                                   field("about").toString(),
                                    field("state").toString(),
+                                   field("about").toString(),
                                    field("measure").toString(),
                                    field("frame").value<QColor>(),
                                    field("ground").value<QColor>(),
-                                   field("isStrong").toBool(),
-                                   field("center").value<QColor>()};
+                                   field("isStrong").toBool()};
+    }
+    for (const QVariant &one : topology->bands()) {
+        const QVariantMap band = one.toMap();
+        const auto field = [&band](const char *key) { return band.value(QLatin1StringView(key)); };
+        sheet.bands << Sheet::Band{field("name").toString(), field("top").toReal(), field("height").toReal()};
     }
     write(name, name.endsWith(u".pdf") ? pdfOf(sheet) : svgOf(sheet));
 }

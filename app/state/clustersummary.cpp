@@ -115,23 +115,6 @@ Obstacle::Value obstacleOf(const FleetState &state, const ClusterSummary &summar
     return isGroup ? Obstacle::None : Obstacle::NotTold;
 }
 
-/// Those of the policy; without one, the semi-sync replicas whose source waits for them.
-QStringList acknowledgersOf(const ClusterSummary &summary, const QHash<InstanceKey, ServerFacts> &members)
-{
-    if (summary.readiness && summary.readiness->acknowledgers)
-        return *summary.readiness->acknowledgers;
-    QStringList keys;
-    for (const ServerFacts &facts : members) {
-        if (facts.semiSyncReplica != ui::SemiSync::Active || facts.state >= ServerState::Refusing)
-            continue;
-        const auto source = members.constFind(InstanceKey::fromString(facts.master).valueOr({}));
-        if (source != members.cend() && source->semiSyncMaster == ui::SemiSync::Active)
-            keys << facts.key.toString();
-    }
-    keys.sort();
-    return keys;
-}
-
 /// A cluster takes the name of its new master before the recovery ends.
 bool isRecovering(const FleetState &state, const QString &cluster)
 {
@@ -202,7 +185,6 @@ ClusterSummary summaryOf(const FleetState &state, const QString &cluster,
         summary.masterTitle = master->title;
     }
     summary.recovering = isRecovering(state, cluster);
-    summary.acknowledgers = acknowledgersOf(summary, members);
     summary.obstacle = obstacleOf(state, summary, members);
     if (isReadinessOutdated(summary))
         summary.readiness.reset();

@@ -13,7 +13,10 @@ struct ServerFacts {
     QString master;
     ui::ServerRole::Value role = ui::ServerRole::Replica;
     ui::ServerState::Value state = ui::ServerState::Unknown;
+    /// These three are the service's verdict (KnownVerdict). An older service gives none, and nothing is graded then.
     ui::Severity::Value severity = ui::Severity::Ok;
+    QJsonObject label;
+    QStringList roles;
     std::optional<qint64> lagSeconds; ///< without the configured delay
     int delaySeconds = 0;
     bool ioStopped = false, sqlStopped = false;
@@ -78,7 +81,6 @@ struct ClusterSummary {
     QVariantList gateWhySaid; ///< see KnownFinding
     std::optional<KnownReadiness> readiness;
     QString successorTitle;
-    QStringList acknowledgers; ///< the keys of the replicas that acknowledge commits
     std::optional<qint64> worstLagSeconds;
     int problemCount = 0, downtimedCount = 0, unreachableCount = 0, notReplicatingCount = 0, laggingCount = 0;
     bool recovering = false;

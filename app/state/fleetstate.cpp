@@ -74,6 +74,19 @@ QString FleetState::clusterOf(const KnownServer &known) const
     return folded.value(known.key(), known.server.clusterName);
 }
 
+KnownVerdict FleetState::verdictOf(const KnownServer &known) const
+{
+    const QMap<QString, KnownVerdict> byCluster = verdicts.value(known.key());
+    if (byCluster.isEmpty())
+        return {};
+    KnownVerdict worst = byCluster.value(clusterOf(known), byCluster.first());
+    for (const KnownVerdict &verdict : byCluster) {
+        if (verdict.severity > worst.severity)
+            worst = verdict;
+    }
+    return worst;
+}
+
 QString FleetState::aliasOf(const QString &cluster) const
 {
     const QString alias = clusters.value(cluster).alias;

@@ -51,20 +51,28 @@ struct KnownReadiness {
     QString successorKey;
     bool ready = false;
     qint64 expectedMs = 0, worstMs = 0;
-    QVariantList blockers;   ///< `{gate, why, remedy, whySaid, remedySaid}`, as told
-    QVariantList checks;     ///< the doctor's `{rule, severity, servers, consequence, remedy}`, worst first
-    bool isBrief = false;    ///< known only from a summary, without `checks`
-    QJsonObject statement{}; ///< see clusterStatement(); a service before 0.10.0 sends none
-    QString text{};          ///< the service's readiness line, which is shown if there is no statement
-    std::optional<QStringList> acknowledgers{}; ///< while a durability policy is in effect
-    bool lacksProtection = false;               ///< a policy is configured, and the cluster is not protected
+    QVariantList blockers;        ///< `{gate, why, remedy, whySaid, remedySaid}`, as told
+    QVariantList checks;          ///< the doctor's `{rule, severity, servers, consequence, remedy}`, worst first
+    bool isBrief = false;         ///< known only from a summary, without `checks`
+    QJsonObject statement{};      ///< see clusterStatement(); a service before 0.10.0 sends none
+    QString text{};               ///< the service's readiness line, which is shown if there is no statement
+    bool lacksProtection = false; ///< a policy is configured, and the cluster is not protected
     bool operator==(const KnownReadiness &) const = default;
+};
+
+/// The service's verdict on a server. The default is that of a server that it does not list.
+struct KnownVerdict {
+    ui::Severity::Value severity = ui::Severity::Ok;
+    QJsonObject label{}; ///< a message on its own worst problem; empty for none
+    QStringList roles{}; ///< in the API's words
+    bool operator==(const KnownVerdict &) const = default;
 };
 
 /// The service's verdict on a cluster.
 struct KnownAssessment {
     QList<QJsonObject> problems; ///< as told, the most urgent first
     QStringList detached;        ///< servers that belong to the cluster, and are outside its tree
+    QList<InstanceKey> servers;  ///< those that have a verdict
 };
 
 /// 3 for `failed`, 2 for `not-ready`, 1 for the others.
@@ -166,7 +174,8 @@ struct FleetState {
     /// False for a service of version 0.10.0 or older, and for the past. Only then does the console grade the findings itself.
     bool isAssessed = false;
     QHash<QString, KnownAssessment> assessments; ///< by cluster
-    QHash<InstanceKey, int> urgencies;           ///< of the servers that a problem names: the highest urgencyOf()
+    /// By server, and then by the cluster whose assessment lists it.
+    QHash<InstanceKey, QMap<QString, KnownVerdict>> verdicts;
     QMultiHash<InstanceKey, KnownFinding> findings;
     QList<KnownRecovery> recoveries;  ///< newest first
     QList<KnownOperation> operations; ///< seen since the last snapshot, newest first; at most kMostOperations
@@ -183,6 +192,8 @@ struct FleetState {
     QString aliasOf(const QString &cluster) const;
     /// The service's problems of the servers that are shown with the cluster, the most urgent first.
     QList<QJsonObject> problemsOf(const QString &cluster) const;
+    /// If several assessments list the server, the worst verdict, and else that of the cluster it is shown with.
+    KnownVerdict verdictOf(const KnownServer &known) const;
     /// Whether a running switchover changes this server.
     bool isInSwitchover(const InstanceKey &key) const;
     /// Worst first. Without "no server takes writes" during a switchover, whose remedy would make a second master.

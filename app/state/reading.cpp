@@ -10,6 +10,28 @@ namespace baton {
 
 using namespace ui;
 
+ui::Severity::Value readSeverity(const QJsonValue &word)
+{
+    const QString state = word.toString();
+    if (state.isEmpty() || state == u"ok")
+        return ui::Severity::Ok;
+    if (state == u"notice")
+        return ui::Severity::Notice;
+    return state == u"failed" || state == u"not-ready" ? ui::Severity::Critical : ui::Severity::Warning;
+}
+
+QHash<InstanceKey, KnownVerdict> readVerdicts(const QJsonArray &servers)
+{
+    QHash<InstanceKey, KnownVerdict> verdicts;
+    for (const QJsonValue one : servers) {
+        if (const auto key = InstanceKey::fromString(one[u"server"].toString()); key.ok())
+            verdicts.insert(
+                *key,
+                {readSeverity(one[u"state"]), one[u"label"].toObject(), one[u"roles"].toVariant().toStringList()});
+    }
+    return verdicts;
+}
+
 QString keyText(const QJsonValue &json)
 {
     const InstanceKey key = keyFromJson(json);
@@ -196,8 +218,6 @@ KnownReadiness FeedReader::readiness(const QJsonObject &json) const
             json.contains(u"briefChecks"),
             json[u"statement"].toObject(),
             json[u"text"].toString(),
-            isPolicy(protection[u"policy"]) ? std::optional(protection[u"acknowledgers"].toVariant().toStringList())
-                                            : std::nullopt,
             isPolicy(protection[u"configured"]) && protection[u"state"].toString() != u"protected"};
 }
 

@@ -11,6 +11,11 @@ namespace baton {
 /// `host:port`; empty for null.
 QString keyText(const QJsonValue &json);
 
+/// The service's word for the state of a server. Without a word there is no grade, and an unknown word is a warning.
+ui::Severity::Value readSeverity(const QJsonValue &word);
+/// The `servers` of an assessment.
+QHash<InstanceKey, KnownVerdict> readVerdicts(const QJsonArray &servers);
+
 /// The feed's objects as the console keeps them. Reading is lenient; a result without a key or uid is not usable.
 struct FeedReader {
     LocalMs now = 0;        ///< when the message came

@@ -62,45 +62,6 @@ ServerRole::Value roleOf(const FleetState &state, const KnownServer &known, int 
     return replicas > 0 ? ServerRole::Intermediate : ServerRole::Replica;
 }
 
-Severity::Value stateSeverity(ServerState::Value state)
-{
-    switch (state) {
-    case ServerState::Ok: return Severity::Ok;
-    case ServerState::Unknown: return Severity::Notice;
-    case ServerState::Lagging:
-    case ServerState::Offline:
-    case ServerState::Connecting: return Severity::Warning;
-    case ServerState::NotReplicating:
-    case ServerState::Refusing:
-    case ServerState::Hanging:
-    case ServerState::Unreachable: return Severity::Critical;
-    }
-    return Severity::Notice;
-}
-
-Severity::Value severityOf(const ServerFacts &facts)
-{
-    Severity::Value severity = stateSeverity(facts.state);
-    const bool readOnlyMaster = facts.role == ServerRole::Master && facts.replicaCount > 0 && facts.readOnly;
-    const bool odd = facts.errantCount > 0 || readOnlyMaster || facts.problems.contains(Problem::GroupMemberNotOnline)
-        || facts.problems.contains(Problem::NotRecentlyChecked);
-    if (odd)
-        severity = std::max(severity, Severity::Warning);
-    // Baton sets this downtime itself: no operator has accepted that the server is missing.
-    if (facts.lostInRecovery && (facts.state != ServerState::Ok || facts.role == ServerRole::Orphan))
-        return Severity::Warning;
-    return facts.downtimed ? std::min(severity, Severity::Notice) : severity;
-}
-
-/// A server that works does not look broken only because it could not be replaced.
-Severity::Value assessedSeverity(const ServerFacts &facts, int urgency)
-{
-    const bool works = facts.state == ServerState::Ok;
-    if (urgency == 0)
-        return works ? Severity::Ok : Severity::Notice;
-    return urgency > (works ? 2 : 1) ? Severity::Critical : Severity::Warning;
-}
-
 void readError(ServerFacts &facts, const KnownServer &known)
 {
     const Replication &link = known.server.instance.replication;
@@ -227,7 +188,10 @@ ServerFacts factsOf(const FleetState &state, const KnownServer &known, int repli
         facts.lagSeconds.reset(); // the last known lag would look current
     if (known.problems.contains(Problem::OfflineMode))
         facts.state = std::max(facts.state, ServerState::Offline);
-    facts.severity = state.isAssessed ? assessedSeverity(facts, state.urgencies.value(facts.key)) : severityOf(facts);
+    const KnownVerdict verdict = state.verdictOf(known);
+    facts.severity = verdict.severity;
+    facts.label = verdict.label;
+    facts.roles = verdict.roles;
     return facts;
 }
 

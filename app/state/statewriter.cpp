@@ -176,26 +176,28 @@ void StateWriter::putAssessment(const QJsonValue &json)
         known.problems << problem.toObject();
     for (const QJsonValue one : json[u"detached"].toArray())
         known.detached << one[u"server"].toString();
+    known.servers = putVerdicts(json[u"cluster"].toString(), readVerdicts(json[u"servers"].toArray()));
     m_state.isAssessed = true;
     m_state.assessments.insert(json[u"cluster"].toString(), known);
 }
 
-void StateWriter::rankServers()
+/// Replaces those of the cluster's present assessment. Returns the servers that have one.
+QList<InstanceKey> StateWriter::putVerdicts(const QString &cluster, const QHash<InstanceKey, KnownVerdict> &verdicts)
 {
-    const QHash<InstanceKey, int> before = std::exchange(m_state.urgencies, {});
-    for (const KnownAssessment &assessment : std::as_const(m_state.assessments)) {
-        for (const QJsonObject &problem : assessment.problems) {
-            for (const QJsonValue name : problem[u"servers"].toArray()) {
-                int &urgency = m_state.urgencies[InstanceKey::fromString(name.toString()).valueOr({})];
-                urgency = std::max(urgency, urgencyOf(problem));
-            }
-        }
-    }
-    for (const InstanceKey &key : before.keys() + m_state.urgencies.keys()) {
-        if (const KnownServerPtr server = m_state.find(key);
-            server && before.value(key) != m_state.urgencies.value(key))
+    for (const InstanceKey &key : m_state.assessments.value(cluster).servers + verdicts.keys()) {
+        const KnownServerPtr server = m_state.find(key);
+        const KnownVerdict before = server ? m_state.verdictOf(*server) : KnownVerdict();
+        QMap<QString, KnownVerdict> &byCluster = m_state.verdicts[key];
+        if (verdicts.contains(key))
+            byCluster.insert(cluster, verdicts[key]);
+        else
+            byCluster.remove(cluster);
+        if (byCluster.isEmpty())
+            m_state.verdicts.remove(key);
+        if (server && m_state.verdictOf(*server) != before)
             put(std::make_shared<const KnownServer>(*server)); // a new pointer, so that its facts are computed again
     }
+    return verdicts.keys();
 }
 
 Changes StateWriter::takeSnapshot(const QJsonObject &message)
@@ -227,7 +229,6 @@ Changes StateWriter::takeSnapshot(const QJsonObject &message)
     m_state.isAssessed = message[u"assessments"].isArray();
     for (const QJsonValue item : message[u"assessments"].toArray())
         putAssessment(item);
-    rankServers();
     m_state.node = m_reader.node(message[u"node"].toObject());
     fold();
     Changes all;
@@ -425,11 +426,13 @@ std::optional<Changes> StateWriter::takeChange(const QJsonObject &message)
         m_changes.clusters << json[u"cluster"].toString();
     } else if (kind.startsWith(u"assessment-")) {
         const QString cluster = message[u"assessment"][u"cluster"].toString(message[u"cluster"].toString());
-        m_state.assessments.remove(cluster);
-        if (kind == u"assessment-changed")
+        if (kind == u"assessment-changed") {
             putAssessment(message[u"assessment"]);
+        } else {
+            putVerdicts(cluster, {});
+            m_state.assessments.remove(cluster);
+        }
         m_changes.clusters << cluster << m_state.folded.value(InstanceKey::fromString(cluster).valueOr({}));
-        rankServers();
         fold();
     } else if (kind == u"node-health") {
         m_state.node = m_reader.node(message[u"node"].toObject());

@@ -22,7 +22,7 @@ private:
     void put(const KnownServerPtr &server);
     void fold();
     void putAssessment(const QJsonValue &json);
-    void rankServers();
+    QList<InstanceKey> putVerdicts(const QString &cluster, const QHash<InstanceKey, KnownVerdict> &verdicts);
     void remove(const InstanceKey &key);
     void leave(const QString &cluster, const InstanceKey &key);
     bool putFindings(const QJsonObject &json);

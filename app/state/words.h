@@ -57,7 +57,7 @@ Q_ENUM_NS(Value)
 namespace EdgeStyle {
 Q_NAMESPACE
 QML_NAMED_ELEMENT(EdgeStyle)
-enum Value { Solid, Dashed, Dotted, Double };
+enum Value { Solid, Dashed, Dotted, Thick, Planned };
 Q_ENUM_NS(Value)
 } // namespace EdgeStyle
 

@@ -15,18 +15,20 @@ FocusScope {
     property alias source: fleet.source ///< the store of a past, which is drawn instead of the present and cannot be changed
     readonly property TopologyModel topology: fleet
     property bool stale: false
-    property var acknowledgers: [] ///< the keys of the replicas that acknowledge commits
     property real shownMs: Session.staleSinceMs ?? Session.nowMs ///< the moment that it shows
     property PlannedChange change
     readonly property alias moves: mover
     readonly property Tokens tokens: stale ? Theme.faded : Theme.color
+    readonly property CardTexts texts: CardTexts { shared: fleet.shared; isStale: canvas.stale; isPresent: canvas.source === null && !preview.isFuture }
+    readonly property var bands: Array.from(fleet.bands)
 
     property real zoom: 1
     readonly property int density: zoom >= 0.7 ? TopologyCanvas.Cards : zoom >= 0.3 ? TopologyCanvas.Chips : TopologyCanvas.Dots
+    property bool isSmall: false ///< a few servers have more room between them
     readonly property var sizes: [
-        { w: 204, h: 66, dx: 56, dy: 10, unit: 1 },
-        { w: 176, h: 28, dx: 44, dy: 8, unit: 0.5 },
-        { w: 14, h: 14, dx: 30, dy: 6, unit: 0.15 }
+        { w: 220, h: 62, dx: 56, dy: isSmall ? 28 : 12, unit: 1 },
+        { w: 196, h: 28, dx: 40, dy: 8, unit: 0.5 },
+        { w: 14, h: 14, dx: 16, dy: 6, unit: 0.15 }
     ]
     readonly property real contentScale: zoom / sizes[density].unit
     /// The density of this drawing has been chosen. No server is drawn before, as hundreds of cards might turn into dots at once.
@@ -48,7 +50,15 @@ FocusScope {
     property bool moving: false
     readonly property bool asDots: density === TopologyCanvas.Dots
 
+    /// Where a fitted drawing stands: to the right of the bands' labels, and above the last line.
+    readonly property rect room: {
+        const left = Theme.wide + Theme.gap + labels.childrenRect.width
+        return Qt.rect(left, Theme.pad, width - left - Theme.wide - Theme.gap, height - Theme.pad - Theme.strip)
+    }
+
     signal leaving
+    /// `kind` is `data-center` or `host`.
+    signal drainRequested(string kind, string name)
 
     clip: true
     activeFocusOnTab: true
@@ -57,6 +67,7 @@ FocusScope {
 
     onWidthChanged: follow()
     onHeightChanged: follow()
+    onRoomChanged: Qt.callLater(follow)
     onClusterChanged: {
         if (fleet.following)
             return
@@ -69,10 +80,26 @@ FocusScope {
         id: fleet
         metrics: canvas.metricsOf(canvas.density)
         moveMs: Theme.move
-        onContentWidthChanged: Qt.callLater(canvas.follow)
-        onContentHeightChanged: Qt.callLater(canvas.follow)
+        banded: Navigation.showsCenters
+        onContentWidthChanged: Qt.callLater(canvas.follow, true)
+        onContentHeightChanged: Qt.callLater(canvas.follow, true)
+        onPlannedChanged: Qt.callLater(canvas.follow, true)
     }
     Rectangle { anchors.fill: parent; color: Theme.color.window } // the background of a saved PNG
+    Repeater {
+        model: canvas.settled ? canvas.bands.length : 0
+        delegate: Rectangle {
+            required property int index
+            readonly property rect place: canvas.bandAt(index)
+            x: place.x
+            y: place.y
+            width: place.width
+            height: place.height
+            radius: Theme.gap
+            color: canvas.tokens.sunken
+            border.color: canvas.tokens.line
+        }
+    }
     Overview {
         objectName: "overview"
         anchors.fill: parent
@@ -90,6 +117,8 @@ FocusScope {
         crown: canvas.tokens.crown
         warning: canvas.tokens.warning
         critical: canvas.tokens.critical
+        good: canvas.tokens.good
+        accent: canvas.tokens.accent
     }
     Item {
         id: content
@@ -121,7 +150,7 @@ FocusScope {
             }
             delegate: ServerNode {
                 tokens: canvas.tokens
-                acknowledges: canvas.acknowledgers.includes(key)
+                texts: canvas.texts
                 shownTitle: canvas.titleOf(key, title)
                 look: canvas.density === TopologyCanvas.Cards ? card : chip
                 later: canvas.moving
@@ -134,6 +163,26 @@ FocusScope {
             strong: canvas.activeFocus
         }
     }
+    Item {
+        id: labels
+        x: Theme.pad
+        Repeater {
+            model: canvas.bands.length
+            delegate: BandLabel {
+                required property int index
+                readonly property rect band: canvas.bandAt(index)
+                /// The label stays in the part of its band that is in view.
+                readonly property real seenTop: Math.max(0, band.top)
+                readonly property real seenHeight: Math.min(canvas.height, band.bottom) - seenTop
+                y: Math.round(seenTop + Math.max(0, Math.min(Theme.unit, (seenHeight - height) / 2)))
+                visible: canvas.settled && seenHeight >= height - Theme.gap && y + height <= canvas.height
+                name: canvas.bands[index]?.name ?? ""
+                isLive: canvas.source === null && !canvas.stale
+                ground: canvas.tokens.sunken
+                onDrainRequested: canvas.drainRequested("data-center", name)
+            }
+        }
+    }
     TapHandler {
         acceptedModifiers: Qt.NoModifier
         onTapped: point => {
@@ -143,10 +192,10 @@ FocusScope {
             Navigation.select(canvas.keyAt(point.position))
         }
     }
-    // One tip for the whole drawing: two thousand would be slow to make. Only dots need one; cards and chips have their text.
+    // One tip for the whole drawing: two thousand would be slow to make. Cards need none: they have their texts.
     HoverHandler {
         id: hover
-        readonly property string key: canvas.asDots && hovered ? canvas.keyAt(point.position) : ""
+        readonly property string key: canvas.density !== TopologyCanvas.Cards && hovered && !mover.active ? canvas.keyAt(point.position) : ""
     }
     Loader {
         active: hover.key !== ""
@@ -161,7 +210,7 @@ FocusScope {
         id: tip
         BTip {
             readonly property var server: fleet.get(hover.key)
-            text: server === null ? "" : [server.title, Words.stateAside(server.state), Words.measure(server)].filter(part => part !== "").join("  ·  ")
+            text: server === null ? "" : canvas.texts.summaryOf(server, canvas.titleOf(server.key, server.title))
             shown: true
         }
     }
@@ -204,14 +253,49 @@ FocusScope {
         text: Words.readOnly()
         refused: true
     }
-    BChip {
-        objectName: "staleNote"
-        anchors { left: parent.left; bottom: parent.bottom; margins: Theme.pad }
-        visible: canvas.stale || canvas.source !== null && canvas.shownMs > 0
-        severity: "warning"
-        text: qsTr("As of %1").arg(Format.dateTime(canvas.shownMs))
+    Rectangle { anchors { fill: lastLine; margins: -Theme.unit } visible: lastLine.width > 0; radius: Theme.radius; color: Theme.color.window }
+    Row {
+        id: lastLine
+        anchors { left: parent.left; bottom: parent.bottom; leftMargin: Theme.pad; bottomMargin: Theme.gap }
+        height: Theme.row
+        spacing: Theme.pad
+        BChip {
+            objectName: "staleNote"
+            anchors.verticalCenter: parent.verticalCenter
+            visible: canvas.stale || canvas.source !== null && canvas.shownMs > 0
+            severity: "warning"
+            text: qsTr("As of %1").arg(Format.dateTime(canvas.shownMs))
+        }
+        PlanPreview {
+            id: preview
+            topology: fleet
+            change: canvas.source === null ? canvas.change : null
+            suspended: mover.active || canvas.stale
+        }
+        BText {
+            objectName: "sharedSetup"
+            height: parent.height
+            visible: !preview.visible && !mover.active && text !== ""
+            text: canvas.texts.sharedText()
+            font.pixelSize: Theme.small
+            color: canvas.tokens.muted
+        }
     }
-    PlannedLinks { canvas: canvas; drawing: mover.drawing; change: mover.change; visible: canvas.source === null }
+    Rectangle {
+        objectName: "previewFrame"
+        anchors.fill: parent
+        visible: preview.isFuture
+        color: Qt.alpha(Theme.color.accent, 0.05)
+        border { color: Theme.color.accent; width: 3 }
+    }
+    ParallelAnimation {
+        id: refit
+        property real zoom
+        property point corner
+        NumberAnimation { target: canvas; property: "zoom"; to: refit.zoom; duration: Theme.move; easing.type: Easing.InOutCubic }
+        NumberAnimation { target: content; property: "x"; to: refit.corner.x; duration: Theme.move; easing.type: Easing.InOutCubic }
+        NumberAnimation { target: content; property: "y"; to: refit.corner.y; duration: Theme.move; easing.type: Easing.InOutCubic }
+    }
     MoveLayer {
         id: mover
         anchors.fill: parent
@@ -263,6 +347,11 @@ FocusScope {
         const place = fleet.placeOf(key)
         return content.mapToItem(canvas, place.x, place.y, place.width, place.height)
     }
+    /// The place of a band on the canvas, across which it runs.
+    function bandAt(index) {
+        const band = bands[index] ?? { top: 0, height: 0 }
+        return Qt.rect(Theme.gap, content.y + band.top * contentScale, width - 2 * Theme.gap, band.height * contentScale)
+    }
     function metricsOf(density) {
         const size = sizes[density]
         return Qt.vector4d(size.w, size.h, size.dx, size.dy)
@@ -273,44 +362,47 @@ FocusScope {
         return { w: size.width, h: size.height }
     }
     /// Brings the whole drawing into view at the largest useful size: as cards if they fit, else chips, else dots.
-    function fit() {
+    function fit(glides) {
         for (let d = TopologyCanvas.Cards; d <= TopologyCanvas.Dots; ++d) {
             const size = extent(d)
             if (d < TopologyCanvas.Dots && scaleFor(d, size) < leastScale[d])
                 continue
-            fitAs(d, size)
+            fitAs(d, size, glides)
             break
         }
         fitted = true
     }
-    readonly property var leastScale: [0.75, 0.65, 0.05]
-    readonly property var mostScale: [1, 1, 1.9]
-    function scaleFor(density, size) {
-        const margin = Theme.wide * 2
-        return Math.min((width - margin) / size.w, (height - margin) / size.h, mostScale[density])
+    readonly property var leastScale: [0.8, 0.65, 0.05]
+    readonly property var mostScale: [1.5, 1.2, 1.9]
+    function scaleFor(density, size) { return Math.min(room.width / size.w, room.height / size.h, mostScale[density]) }
+    /// With `glides`, the view moves together with the servers instead of jumping before them.
+    function fitAs(wanted, size, glides) {
+        const scale = Math.max(leastScale[wanted], scaleFor(wanted, size))
+        refit.stop()
+        refit.zoom = scale * sizes[wanted].unit
+        refit.corner = Qt.point(Math.round(room.x + (room.width - size.w * scale) / 2), Math.round(room.y + (room.height - size.h * scale) / 2))
+        if (glides && settled && wanted === density && Theme.move > 0)
+            return refit.start()
+        zoom = refit.zoom
+        content.x = refit.corner.x
+        content.y = refit.corner.y
     }
-    function fitAs(density, size) {
-        zoom = Math.max(leastScale[density], scaleFor(density, size)) * sizes[density].unit
-        center(size)
-    }
-    function center(size) {
-        content.x = Math.round((width - size.w * contentScale) / 2)
-        content.y = Math.round((height - size.h * contentScale) / 2)
-    }
-    function follow() {
+    function follow(glides) {
         if (width <= 0 || height <= 0 || fleet.contentWidth <= 0)
             return
+        isSmall = fleet.count <= 4
         if (fitted)
-            fit()
+            fit(glides)
         settled = true
     }
     function zoomAt(point, factor) {
+        refit.stop()
         const before = extent(density)
         const across = (point.x - content.x) / (before.w * contentScale)
         const down = (point.y - content.y) / (before.h * contentScale)
         moving = true
         rest.restart()
-        zoom = Math.min(2, Math.max(0.0075, zoom * factor))
+        zoom = Math.min(2.5, Math.max(0.0075, zoom * factor))
         fitted = false
         const after = extent(density)
         content.x = point.x - across * after.w * contentScale
@@ -325,6 +417,7 @@ FocusScope {
             Qt.callLater(reveal, Navigation.selectedKey)
     }
     function pan(dx, dy) {
+        refit.stop()
         fitted = false
         moving = true
         rest.restart()
@@ -346,7 +439,7 @@ FocusScope {
         const node = fleet.get(key)
         if (node === null)
             return
-        const margin = Theme.wide
+        const margin = Theme.pad
         const x = content.x + node.x * contentScale
         const y = content.y + node.y * contentScale
         const dx = x < margin ? margin - x : Math.min(0, width - margin - x - node.w * contentScale)

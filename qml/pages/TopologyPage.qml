@@ -83,7 +83,6 @@ FocusScope {
                 focus: true
                 cluster: Navigation.cluster
                 stale: page.stale
-                acknowledgers: Array.from(page.facts?.acknowledgers ?? [])
                 onClusterChanged: Navigation.cluster = cluster // it follows a cluster that a recovery renamed
                 onLeaving: Navigation.page = "clusters"
                 Keys.forwardTo: picking

@@ -64,44 +64,6 @@ QtObject {
         const gone = server.state === ServerState.Unreachable || server.state === ServerState.Hanging
         return server.errorNumber > 0 ? server.errorNumber.toString() : gone || server.lagSeconds === null ? "" : Format.lag(server.lagSeconds)
     }
-    /// A server for screen readers.
-    function spoken(server) {
-        return [server.title, role(server.role), status(server), measure(server)].filter(part => part !== "").join(", ")
-    }
-    /// The second line of a server's card.
-    function about(server) {
-        return [server.dataCenter, server.version.replace(/-.*/, ""), server.binlogFormat, server.gtid ? "GTID" : ""]
-            .filter(part => part !== "").join(" · ")
-    }
-    /// The third line: the most important thing about its state; empty for a replica that is well.
-    function standing(server, acknowledges) {
-        const isTop = isTopRole(server.role)
-        const isGone = server.state === ServerState.Unreachable || server.state === ServerState.Hanging
-        if (isGone && server.lastSeenMs !== null)
-            return qsTr("last seen %1").arg(Format.ago(server.lastSeenMs))
-        if (server.state !== ServerState.Ok)
-            return status(server)
-        if (server.lostInRecovery && server.role === ServerRole.Orphan)
-            return qsTr("has not rejoined")
-        if (isTop && !server.readOnly && server.severity === Severity.Critical)
-            return qsTr("failed")
-        if (server.downtimed)
-            return server.downtimeEndMs === null || server.lostInRecovery ? qsTr("in downtime") : qsTr("downtime, %1 left").arg(Format.left(server.downtimeEndMs))
-        if (server.maintenance)
-            return qsTr("maintenance")
-        if (!isTop && !server.readOnly)
-            return qsTr("writable")
-        if (server.delaySeconds > 0)
-            return qsTr("delayed by %1").arg(Format.duration(server.delaySeconds))
-        if (isTop && server.readOnly)
-            return qsTr("read-only")
-        return acknowledges ? qsTr("acknowledges") : server.role === ServerRole.Replica ? "" : role(server.role)
-    }
-    /// The severity that colours a server's card. A writable replica replicates well, but can diverge.
-    function cardSeverity(server) {
-        const isWritableReplica = [ServerRole.Replica, ServerRole.Intermediate].includes(server.role) && !server.readOnly && !server.downtimed
-        return Math.max(server.severity, isWritableReplica ? Severity.Warning : Severity.Ok)
-    }
     /// The icon of a state; none for OK.
     function stateIcon(value) {
         switch (value) {

@@ -12,7 +12,7 @@ QtObject {
                                   { name: "jobs", iconName: "maintenance" }]
     property string page: "clusters"
     property bool travels: false ///< the topology page shows the past
-    property bool showsCenters: true ///< the drawing marks each server with the colour of its data centre
+    property bool showsCenters: true ///< the drawing has a band for each data centre
     property bool hidesNames: false   ///< the drawing has numbers instead
     property string auditWords ///< what the audit is searched for
     property string cluster ///< its name; the one that the topology page draws and the clusters page has selected

@@ -38,8 +38,6 @@ QtObject {
     readonly property int radius: 6
     readonly property int focusWidth: 2
 
-    readonly property var numbered: [] ///< see numberOf()
-
     // Motion, in milliseconds.
     property int quick: 120
     property int move: 250
@@ -125,17 +123,6 @@ QtObject {
     function series(number) {
         const hues = [0.6, 0.82, 0.5, 0.33]
         return Qt.hsla(hues[number % 4], 0.65, (number % 8 < 4) === dark ? 0.7 : 0.38, 1)
-    }
-    /// For data centres: greyish, so that it is taken neither for a curve nor for a problem.
-    function site(number) {
-        const hues = [0.71, 0.18, 0.92, 0.42]
-        return Qt.hsla(hues[number % 4], 0.25, (number % 8 < 4) === dark ? 0.65 : 0.45, 1)
-    }
-    /// The number of a name among all that have asked, so that each has a colour of its own.
-    function numberOf(name) {
-        if (!numbered.includes(name))
-            numbered.push(name)
-        return numbered.indexOf(name)
     }
     /// The grey of the same perceived lightness as `colour`.
     function grey(colour) {

@@ -31,7 +31,7 @@ class Statement(window.OnScreen, policies.Managed):
             console.tell(command)
         self.shows_statement("lossless")
         marked = {f"cardState:{key}" for key in self.baton.get("v2/readiness")[0]["protection"]["acknowledgers"]}
-        console.wait(lambda seen: {name for name, text in seen["watched"].items() if text == "acknowledges"} == marked, 20, "the marks")
+        console.wait(lambda seen: {name for name, text in seen["watched"].items() if "acknowledges" in text} == marked, 20, "the marks")
 
         self.baton.get(f"pause-failover/{old}?owner=ann&reason=audit")
         self.shows_statement("blocked")

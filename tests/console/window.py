@@ -366,8 +366,8 @@ class Window(OnScreen):
         console.tell("watch cardState:")
         for name, thread in (("n3", "SQL"), ("n5", "IO")):
             self.sb.node(name).sql(f"STOP SLAVE {thread}_THREAD")
-        console.wait(lambda seen: [seen["watched"].get(f"cardState:{self.sb.node(name).address}") for name in ("n3", "n5")]
-                     == ["SQL thread stopped", "IO thread stopped"], 30, "both threads are named")
+        console.wait(lambda seen: all(f"{thread} thread stopped" in seen["watched"].get(f"cardState:{self.sb.node(name).address}", "")
+                                      for name, thread in (("n3", "SQL"), ("n5", "IO"))), 30, "both threads are named")
 
     def test_the_menu_marks_a_server_and_forgets_it(self):
         console = self.open()

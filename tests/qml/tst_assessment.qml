@@ -37,7 +37,8 @@ Item {
             }
             function test_aMasterThatCannotCommitLooksBroken() {
                 serve(master)
-                assess(master, [problem("failed", master, "Commits wait.", { code: "commits-wait" })])
+                Bench.tell("assessment-changed", { assessment: { cluster: master, servers: [{ server: master, state: "failed" }],
+                                                                 problems: [problem("failed", master, "Commits wait.", { code: "commits-wait" })] } })
                 waitUntil(() => find("canvas").topology.get(master).severity === Severity.Critical)
                 Languages.current = "zh_CN"
                 shows("verdictBanner", "没有从库发送确认")
@@ -72,7 +73,7 @@ Item {
                 Navigation.act(replica, "stop-replica", "")
                 shows("planSheet", "Commits will wait. Type shop to confirm.")
                 shows("afterwards", "Commits wait.\ndb-03\n└ db-07")
-                verify(find("plannedLink:" + replica) !== null)
+                compare(find("canvas").topology.get(replica).move, "source")
                 compare(find("outage"), null)
                 compare([find("confirmPlan").enabled, find("confirmPlan").dangerous], [false, true])
             }

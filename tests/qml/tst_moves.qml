@@ -142,6 +142,39 @@ Item {
                 waitUntil(() => master("db-07") === shop)
                 click("closePlan")
             }
+            function places() { return Array.from(find("canvas").topology.keys()).sort().map(one => String(find("canvas").topology.placeOf(one))).join() }
+            function test_aPreviewDrawsTheTreeAsItWillBe() {
+                const canvas = openShop()
+                const present = places()
+                change.previewSwitchTo(key("db-07"))
+                waitUntil(() => find("previewFrame") !== null)
+                compare(canvas.topology.rootKey(), key("db-07"))
+                compare(["db-07", "db-03", "db-21"].map(host => canvas.topology.get(key(host)).move), ["master", "source", ""])
+                waitUntil(() => search(find("server:" + shop), item => item.objectName === "moveMark") !== null)
+                const planned = places()
+                const view = () => [stable("drawing").x, find("drawing").y, canvas.zoom].join()
+                const before = view()
+                click("showPresent")
+                compare([places(), find("previewFrame"), view()], [present, null, before])
+                click("showPlanned")
+                compare(places(), planned)
+                change.close()
+                compare([places(), find("planPreview")], [present, null])
+            }
+            function test_aRunningPlanMovesTheCardsOnce() {
+                const canvas = openShop()
+                change.previewSwitchTo(key("db-07"))
+                click("showPresent")
+                const seen = [places()]
+                const note = () => seen[seen.length - 1] === places() || seen.push(places())
+                canvas.topology.moved.connect(note)
+                change.confirm("shop-main")
+                playOut()
+                waitUntil(() => canvas.topology.planned.length === 0)
+                canvas.topology.moved.disconnect(note)
+                compare(master("db-03"), key("db-07"))
+                compare(seen.length, 2)
+            }
             function test_reasonsAreInTheReadersLanguage_data() { return [{ tag: "zh_CN" }, { tag: "zh_TW" }] }
             function test_reasonsAreInTheReadersLanguage(data) {
                 openShop()

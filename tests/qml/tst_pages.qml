@@ -162,7 +162,7 @@ Item {
                 click("viewButton")
                 click("view:names")
                 waitUntil(() => named("server:").length > 0 && named("server:").every(node => /^server \d+$/.test(node.shownTitle)))
-                verify(!Qt.colorEqual(find("center:ams").color, find("center:fra").color))
+                verify(find("band:ams").y < find("band:fra").y)
             }
             /// Returns the name of the file.
             function save(ending) {
@@ -187,7 +187,7 @@ Item {
                 Navigation.hidesNames = false
                 const name = "r&d <1>"
                 find("viewButton").files.saveSheet("odd.svg", name, "", canvas.topology, [])
-                compare(Array.from(Bench.textsOfSvg(find("viewButton").files.saved)), [name])
+                compare(Array.from(Bench.textsOfSvg(find("viewButton").files.saved)), [name, "ams", "fra"])
             }
             function test_aLargeClusterIsPrintedOnSeveralPages() {
                 Bench.playLarge(200)

@@ -66,21 +66,11 @@ Item {
                     verify(!/no (automatic )?recovery|Why no failover/i.test(textOf("workbench")), page)
                 }
             }
-            function test_theTreeMarksAcknowledgersAndDataCentres(): void {
-                serve(replica)
-                waitUntil(() => all(item => item.objectName.startsWith("server:") && item.acknowledges).map(item => item.title).sort().join() === "db-07,db-09")
-                for (const density of [TopologyCanvas.Chips, TopologyCanvas.Cards]) {
-                    find("canvas").showDensity(density)
-                    shows("server:" + replica, "ams")
-                    waitUntil(() => search(find("server:" + replica), item => item.name === "acknowledges") !== null)
-                }
-            }
-            function test_aCardWarnsOfWritesAndKeepsItsName(): void {
+            function test_aCardShowsWritesAndKeepsItsName(): void {
                 serve(replica)
                 find("canvas").showDensity(TopologyCanvas.Cards)
                 tellReplica({ ReadOnly: false }, {})
                 shows("server:" + replica, "writable")
-                compare(search(find("server:" + replica), item => item instanceof ServerCard).color, Theme.color.warningGround)
                 tellReplica({ ReadOnly: true, InstanceAlias: "127.0.0.1:33061" }, { downtime: { end: new Date(Session.nowMs + 364.5 * 86400000).toISOString() } })
                 shows("cardState:" + replica, "364 days")
                 verify(!stable(search(find("server:" + replica), item => item.text === "127.0.0.1:33061")).truncated)

@@ -72,12 +72,21 @@ Item {
                 verify(drawing.x >= 0 && drawing.y >= 0)
                 verify(drawing.height * drawing.scale <= canvas.height)
             }
+            function test_theDrawingFillsTheCanvas() {
+                const canvas = openTopology("ses-1.sessions.example:3306")
+                const drawing = stable("drawing")
+                verify(drawing.width * drawing.scale > 0.75 * canvas.width || drawing.height * drawing.scale > 0.75 * canvas.height)
+                Navigation.openCluster("arc-1.archive.example:3306")
+                waitUntil(() => canvas.topology.count === 2 && canvas.settled)
+                compare(drawing.scale, canvas.mostScale[TopologyCanvas.Cards])
+            }
             function test_wheelZoomsAroundThePointer() {
                 const canvas = openTopology(crm)
                 const drawing = find("drawing")
                 const before = drawing.mapFromItem(canvas, 300, 200)
+                const zoom = canvas.zoom
                 mouseWheel(canvas, 300, 200, 0, 120)
-                verify(canvas.zoom > 1)
+                verify(canvas.zoom > zoom)
                 const after = drawing.mapFromItem(canvas, 300, 200)
                 fuzzyCompare(after.x, before.x, 0.5)
                 fuzzyCompare(after.y, before.y, 0.5)
@@ -161,13 +170,13 @@ Item {
                 const canvas = openTopology(billing)
                 verify(canvas.topology.edges.countOf(EdgeStyle.Dashed) > 0)
                 verify(canvas.topology.edges.countOf(EdgeStyle.Solid) > 0)
-                compare(canvas.topology.edges.countOf(EdgeStyle.Double), 0)
+                compare(canvas.topology.edges.countOf(EdgeStyle.Thick), 0)
                 // The line into a stopped replica is red, the one into a healthy one is not.
                 waitForRendering(canvas, 1000)
                 compare(inkBeside(canvas, "bill-04.billing.example:3306").toString(), Theme.color.critical.toString())
                 compare(inkBeside(canvas, "bill-02.billing.example:3306").toString(), Theme.color.edge.toString())
                 Navigation.openCluster("db-03.shop.example:3306")
-                waitUntil(() => canvas.topology.edges.countOf(EdgeStyle.Double) > 0)
+                waitUntil(() => canvas.topology.edges.countOf(EdgeStyle.Thick) > 0)
             }
             /// The colour of the line that enters a server from the left: the strongest of the few pixels before it.
             function inkBeside(canvas, key) {
@@ -175,7 +184,7 @@ Item {
                 const drawing = find("drawing")
                 const at = drawing.mapToItem(win.contentItem, place.x, place.y + place.height / 2)
                 const picture = grabImage(win.contentItem)
-                const ground = picture.pixel(1 + canvas.mapToItem(win.contentItem, 0, 0).x, at.y - 20)
+                const ground = Theme.color.sunken
                 for (let y = -2; y <= 2; ++y) {
                     for (let x = -12; x < -2; ++x) {
                         const pixel = picture.pixel(at.x + x, at.y + y)
@@ -199,7 +208,7 @@ Item {
                 openTopology("db-03.shop.example:3306")
                 const server = node("db-40-delayed.shop.example")
                 compare(server.lagSeconds, 0)
-                verify(search(server, item => item.text === "delayed by 1 h") !== null)
+                verify(server.marks.some(mark => mark.text === "delayed by 1 h"))
                 verify(find("topologyPage").facts.worstLagSeconds < 60)
             }
             function test_inspectorNeverCoversTheCanvas() {

@@ -28,7 +28,6 @@ QtObject {
             required property string gateWhy
             required property var gateWhySaid
             required property var statement
-            required property var acknowledgers
             required property var readiness
             required property var worstLagSeconds
             required property int problemCount

@@ -11,7 +11,8 @@ BButton {
     id: button
 
     readonly property var marks: [
-        ["master", qsTr("master")], ["acknowledges", qsTr("acknowledges commits")], ["edit", qsTr("writable replica")],
+        ["master", qsTr("master")], ["acknowledges", qsTr("acknowledges commits")], ["edit", qsTr("writable")],
+        ["nextMaster", qsTr("takes over next")], ["power", qsTr("draining or drained")], ["moves", qsTr("moved by the plan")],
         ["lagging", qsTr("lagging")], ["connecting", qsTr("connecting to its master")],
         ["notReplicating", qsTr("replication stopped, with the error number")], ["unreachable", qsTr("unreachable (hatched)")],
         ["hanging", qsTr("unresponsive: connects, but queries hang")], ["refusing", qsTr("up, but refuses Baton's login")],
@@ -19,8 +20,8 @@ BButton {
         ["lost", qsTr("lost in a failover")], ["errant", qsTr("errant transactions")], ["readOnly", qsTr("read-only master")]
     ]
     readonly property var lines: [
-        [[], 1, qsTr("replicating")], [[], 2, qsTr("replicating, semi-sync")], [[5, 3.5], 1, qsTr("stopped")],
-        [[1, 2.5], 1, qsTr("connecting, or the master is unreachable")]
+        [[], 1.5, "edge", qsTr("replicating")], [[], 3, "good", qsTr("replicating, semi-sync")], [[5, 3.5], 1.5, "critical", qsTr("stopped")],
+        [[1, 2.5], 1.5, "warning", qsTr("connecting, or the master is unreachable")]
     ]
 
     objectName: "legendButton"
@@ -42,7 +43,7 @@ BButton {
             border.color: Theme.color.outline
         }
         contentItem: Column {
-            spacing: Theme.unit + 2
+            spacing: Theme.unit
             Repeater {
                 model: button.marks
                 delegate: LegendLine {
@@ -57,9 +58,10 @@ BButton {
                 delegate: LegendLine {
                     required property var modelData
                     width: parent.width
-                    strokes: modelData[1]
                     dashes: modelData[0]
-                    text: modelData[2]
+                    weight: modelData[1]
+                    ink: Theme.color[modelData[2]]
+                    text: modelData[3]
                 }
             }
         }

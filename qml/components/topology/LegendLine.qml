@@ -9,7 +9,8 @@ Item {
     id: line
 
     property string iconName
-    property int strokes: 0
+    property real weight: 0 ///< of the line; 0 for none
+    property color ink
     property var dashes: []
     property string text
 
@@ -17,18 +18,15 @@ Item {
     Icon { x: 6; y: 2; name: line.iconName; size: 14 }
     Loader {
         y: 9
-        active: line.strokes > 0 && Window.window !== null // see Icon
+        active: line.weight > 0 && Window.window !== null // see Icon
         sourceComponent: Shape {
             ShapePath {
-                strokeColor: Theme.color.text
-                strokeWidth: 1.5
+                strokeColor: line.ink
+                strokeWidth: line.weight
                 strokeStyle: line.dashes.length > 0 ? ShapePath.DashLine : ShapePath.SolidLine
                 dashPattern: line.dashes.length > 0 ? line.dashes : [1, 0]
                 capStyle: ShapePath.FlatCap
-                PathMultiline {
-                    paths: line.strokes === 2 ? [[Qt.point(0, -1.5), Qt.point(26, -1.5)], [Qt.point(0, 2), Qt.point(26, 2)]]
-                                              : [[Qt.point(0, 0), Qt.point(26, 0)]]
-                }
+                PathLine { x: 26; y: 0 }
             }
         }
     }

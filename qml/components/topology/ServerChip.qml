@@ -4,69 +4,41 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// A server in one line: state, name, lag or error number.
-Rectangle {
+/// A server in one line: its name, the marks that have an icon, and its lag or error number.
+ServerFrame {
     id: chip
 
-    property Item node: parent.parent ///< the ServerNode that this chip belongs to, whose Loader made it
-    property real stroke: 1
-    readonly property Tokens tokens: node.tokens
-    readonly property bool bad: node.tone >= Severity.Warning
-    readonly property color ink: Words.severityInk(node.tone, tokens)
+    radius: Theme.radius
 
-    // The Loader clears `parent` before it deletes this: the assignment replaces the binding, so that `node` stays valid.
-    Component.onCompleted: node = parent.parent
-    Accessible.role: Accessible.StaticText
-    Accessible.name: Words.spoken(node)
-    radius: Theme.unit
-    color: Words.severityGround(node.tone, tokens)
-    border.width: bad || node.isTop ? 1.5 * stroke : stroke
-    border.color: bad ? ink : node.isTop ? tokens.crown : tokens.outline
-
-    Loader {
-        anchors { fill: parent; margins: 2 }
-        active: chip.node.isGone
-        sourceComponent: Hatch { color: Qt.alpha(chip.ink, 0.16) }
-    }
-    Icon {
-        id: picture
-        x: Theme.gap + 2
-        anchors.verticalCenter: parent.verticalCenter
-        name: Words.stateIcon(chip.node.state) !== "" ? Words.stateIcon(chip.node.state) : chip.node.isTop ? "master" : chip.node.downtimed ? "downtimed"
-            : chip.node.tone > chip.node.severity ? "edit" : chip.node.maintenance ? "maintenance" : chip.node.delaySeconds > 0 ? "delayed" : ""
-        size: 12
-        weight: 1.8
-        color: chip.bad ? chip.ink : chip.node.isTop ? chip.tokens.crown : chip.tokens.muted
-    }
-    Icon {
-        id: crown
-        anchors { left: picture.right; leftMargin: name === "" ? 0 : Theme.unit; verticalCenter: parent.verticalCenter }
-        name: chip.node.isTop && picture.name !== "master" ? "master" : chip.node.acknowledges ? "acknowledges" : ""
-        size: 12
-        color: chip.node.isTop ? chip.tokens.crown : chip.tokens.good
-    }
+    Icon { id: crown; x: Theme.gap; anchors.verticalCenter: parent.verticalCenter; name: chip.node.isTop ? "master" : ""; size: 12; color: chip.tokens.crown }
     BText {
-        id: label
-        anchors { left: crown.right; leftMargin: picture.name + crown.name === "" ? 0 : Theme.unit + 2; right: measure.left; rightMargin: Theme.unit; verticalCenter: parent.verticalCenter }
+        id: name
+        x: Theme.gap + (crown.width > 0 ? crown.width + Theme.unit : 0)
+        width: Math.min(implicitWidth, measure.x - x - (marks.marks.length > 0 ? marks.iconSize + 2 * Theme.gap : Theme.gap))
+        height: parent.height
         text: chip.node.shownTitle
         cuts: true
         elide: Text.ElideMiddle
-        opacity: chip.node.downtimed ? 0.72 : 1
-        color: chip.tokens.text
+        font.weight: Font.DemiBold
+        color: chip.nameInk
     }
-    BText {
-        anchors { right: label.right; rightMargin: Theme.unit; baseline: measure.baseline }
-        text: chip.node.dataCenter
-        visible: label.implicitWidth + implicitWidth + Theme.gap < label.width
-        font.pixelSize: Theme.small
-        color: chip.tokens.muted
+    ServerMarks {
+        id: marks
+        readonly property real end: measure.x - (measure.width > 0 ? Theme.gap : 0)
+        x: end - width
+        anchors.verticalCenter: parent.verticalCenter
+        room: end - name.x - name.width - Theme.gap
+        marks: chip.node.marks.filter(one => one.icon !== "")
+        ruler: chip.node.texts.ruler
+        tokens: chip.tokens
     }
     BText {
         id: measure
-        anchors { right: parent.right; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
-        text: Words.measure(chip.node)
+        x: chip.width - width - Theme.gap
+        height: parent.height
+        text: chip.node.texts.measureOf(chip.node)
         digits: true
         font.pixelSize: Theme.small
-        color: chip.bad ? chip.ink : chip.tokens.muted
+        color: chip.ink
     }
 }

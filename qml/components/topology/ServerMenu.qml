@@ -36,4 +36,18 @@ BMenu {
         onObjectAdded: (index, object) => menu.insertItem(index + 1, object)
         onObjectRemoved: (index, object) => menu.removeItem(object)
     }
+    BMenuItem {
+        objectName: "serverMenu:drainHost"
+        text: qsTr("Drain its host…")
+        iconName: "power"
+        enabled: menu.commands.isPossible({ single: true })
+        onTriggered: menu.commands.canvas.drainRequested("host", menu.commands.server.host)
+    }
+    BMenuItem {
+        objectName: "serverMenu:drainDataCenter"
+        text: qsTr("Drain its data centre…")
+        iconName: "power"
+        enabled: menu.commands.isPossible({ single: true }) && menu.commands.server.dataCenter !== ""
+        onTriggered: menu.commands.canvas.drainRequested("data-center", menu.commands.server.dataCenter)
+    }
 }

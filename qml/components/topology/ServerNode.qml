@@ -13,6 +13,9 @@ Item {
     required property int role
     required property int state
     required property int severity
+    required property var label
+    required property var roles
+    required property string move
     required property var lagSeconds
     required property int delaySeconds
     required property bool ioStopped
@@ -28,21 +31,20 @@ Item {
     required property bool gtid
     required property string version
     required property string binlogFormat
-    required property string dataCenter
     required property real w
     required property real h
     required x
     required y
 
     property string shownTitle: title
-    property bool acknowledges: false
-    readonly property int tone: Words.cardSeverity(server)
+    required property CardTexts texts
     property Tokens tokens: Theme.color
     property Component look ///< ServerCard or ServerChip
     property bool later: false ///< may be made in a later frame
 
-    readonly property bool isTop: Words.isTopRole(role)
-    readonly property bool isGone: state === ServerState.Unreachable || state === ServerState.Hanging
+    readonly property var marks: texts.marksOf(server)
+    readonly property bool isTop: texts.isTop(server)
+    readonly property bool rests: downtimed || roles.includes("drained")
 
     width: w
     height: h
@@ -53,17 +55,5 @@ Item {
         height: server.height
         asynchronous: server.later
         sourceComponent: server.look
-    }
-    Loader {
-        active: Navigation.showsCenters && server.dataCenter !== ""
-        sourceComponent: Rectangle {
-            objectName: "center:" + server.dataCenter
-            x: 3
-            y: 4
-            width: 4
-            height: server.height - 2 * y
-            radius: 2
-            color: Theme.site(Theme.numberOf(server.dataCenter))
-        }
     }
 }

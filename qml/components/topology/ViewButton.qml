@@ -19,7 +19,7 @@ BButton {
 
     BMenu {
         id: menu
-        BMenuItem { objectName: "view:centers"; text: qsTr("Colour by data centre"); chosen: Navigation.showsCenters; onTriggered: Navigation.showsCenters = !chosen }
+        BMenuItem { objectName: "view:centers"; text: qsTr("Group by data centre"); chosen: Navigation.showsCenters; onTriggered: Navigation.showsCenters = !chosen }
         BMenuItem { objectName: "view:names"; text: qsTr("Hide server names"); chosen: Navigation.hidesNames; onTriggered: Navigation.hidesNames = !chosen }
         BMenuItem {
             objectName: "view:png"
@@ -33,25 +33,27 @@ BButton {
 
     function fileName(ending) { return "baton-topology-" + Format.stamp(Session.nowMs) + "." + ending }
     function saveSheet(ending) {
-        const whole = asCards.createObject(button, { source: canvas.source, cluster: canvas.cluster, metrics: canvas.metricsOf(TopologyCanvas.Cards) })
-        const title = [Navigation.hidesNames ? "" : Session.aliasOf(Navigation.cluster), Format.dateTime(canvas.shownMs)].filter(part => part !== "")
+        const whole = asCards.createObject(button, { source: canvas.source, cluster: canvas.cluster, banded: Navigation.showsCenters,
+                                                     metrics: canvas.metricsOf(TopologyCanvas.Cards) })
+        const title = [Navigation.hidesNames ? "" : Session.aliasOf(Navigation.cluster), Format.dateTime(canvas.shownMs), canvas.texts.sharedText()]
+            .filter(part => part !== "")
         files.saveSheet(fileName(ending), title.join("  ·  "), Theme.sans, whole, Array.from(whole.keys()).map(key => cardOf(whole.get(key))))
         whole.destroy()
     }
     function cardOf(server) {
-        const tone = Words.cardSeverity(server)
-        const isBad = tone >= Severity.Warning
+        const isBad = server.severity >= Severity.Warning
         const isTop = Words.isTopRole(server.role)
+        const marks = canvas.texts.marksOf(server).map(one => one.text)
+        const inFirstLine = Math.ceil(marks.length / 2)
         return {
             key: server.key,
             title: canvas.titleOf(server.key, server.title),
-            about: Words.about(server),
-            state: Words.standing(server, canvas.acknowledgers.includes(server.key)),
-            measure: Words.measure(server),
-            frame: isBad ? Words.severityInk(tone, Theme.day) : isTop ? Theme.day.crown : Theme.day.outline,
-            ground: Words.severityGround(tone, Theme.day),
-            isStrong: isBad || isTop,
-            center: Navigation.showsCenters && server.dataCenter !== "" ? Theme.site(Theme.numberOf(server.dataCenter)) : null
+            state: marks.slice(0, inFirstLine).join(" · "),
+            about: marks.slice(inFirstLine).join(" · "),
+            measure: canvas.texts.measureOf(server),
+            frame: isBad ? Words.severityInk(server.severity, Theme.day) : isTop ? Theme.day.crown : Theme.day.outline,
+            ground: Words.severityGround(server.severity, Theme.day),
+            isStrong: isBad || isTop
         }
     }
 }

@@ -72,6 +72,22 @@ inline QByteArray serverChange(int number, const QJsonObject &server)
     return changeOf(number, "instance-changed", {{words("server"), server}});
 }
 
+/// An entry of an assessment's `servers`.
+inline QJsonObject verdictJson(const char *host, const char *state, const QStringList &roles = {},
+                               const char *label = "")
+{
+    return {{words("server"), words(host) + words(":3306")},
+            {words("state"), words(state)},
+            {words("label"), words(label).isEmpty() ? QJsonValue() : QJsonObject{{words("code"), words(label)}}},
+            {words("roles"), QJsonArray::fromStringList(roles)}};
+}
+
+inline QByteArray verdictsChange(int number, const char *root, const QJsonArray &servers)
+{
+    const QJsonObject assessment{{words("cluster"), words(root) + words(":3306")}, {words("servers"), servers}};
+    return changeOf(number, "assessment-changed", {{words("assessment"), assessment}});
+}
+
 /// 2026-01-01T00:00:01Z: one second after the snapshot was made.
 constexpr LocalMs kNow = 1767225601000;
 

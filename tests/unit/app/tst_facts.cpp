@@ -17,6 +17,9 @@ class TstFacts : public QObject
 private Q_SLOTS:
     void states_data();
     void states();
+    void verdicts_data();
+    void verdicts();
+    void theWorstOfTwoVerdictsCounts();
     void roles();
     void titles_data();
     void titles();
@@ -39,32 +42,28 @@ void TstFacts::states_data()
 {
     QTest::addColumn<QJsonObject>("more");
     QTest::addColumn<int>("state");
-    QTest::addColumn<int>("severity");
     QTest::addColumn<bool>("lagIsKnown");
-    const auto row = [](const char *name, const QJsonObject &more, ServerState::Value state, Severity::Value severity,
-                        bool lag) { QTest::newRow(name) << more << int(state) << int(severity) << lag; };
+    const auto row = [](const char *name, const QJsonObject &more, ServerState::Value state, bool lag) {
+        QTest::newRow(name) << more << int(state) << lag;
+    };
     const QString contact = words("contact"), problems = words("Problems");
     const QJsonValue none;
-    row("well", {}, ServerState::Ok, Severity::Ok, true);
-    row("lagging", {{problems, QJsonArray{words("replication_lag")}}}, ServerState::Lagging, Severity::Warning, true);
-    row("SQL thread stopped", {{words("ReplicationSQLThreadState"), 0}}, ServerState::NotReplicating,
-        Severity::Critical, false);
-    row("IO thread stopped", {{words("ReplicationIOThreadState"), 0}}, ServerState::NotReplicating, Severity::Critical,
-        false);
-    row("connecting", {{words("ReplicationIOThreadState"), 2}}, ServerState::Connecting, Severity::Warning, false);
-    row("refused", {{contact, words("unreachable")}}, ServerState::Unreachable, Severity::Critical, false);
-    row("hanging", {{contact, words("hanging")}}, ServerState::Hanging, Severity::Critical, false);
-    row("too many connections", {{contact, words("alive")}}, ServerState::Refusing, Severity::Critical, false);
-    row("never seen", {{contact, words("never")}, {words("answeredAgoMs"), none}}, ServerState::Unknown,
-        Severity::Notice, false);
-    row("known from the store", {{contact, words("never")}}, ServerState::Ok, Severity::Ok, true);
+    row("well", {}, ServerState::Ok, true);
+    row("lagging", {{problems, QJsonArray{words("replication_lag")}}}, ServerState::Lagging, true);
+    row("SQL thread stopped", {{words("ReplicationSQLThreadState"), 0}}, ServerState::NotReplicating, false);
+    row("IO thread stopped", {{words("ReplicationIOThreadState"), 0}}, ServerState::NotReplicating, false);
+    row("connecting", {{words("ReplicationIOThreadState"), 2}}, ServerState::Connecting, false);
+    row("refused", {{contact, words("unreachable")}}, ServerState::Unreachable, false);
+    row("hanging", {{contact, words("hanging")}}, ServerState::Hanging, false);
+    row("too many connections", {{contact, words("alive")}}, ServerState::Refusing, false);
+    row("never seen", {{contact, words("never")}, {words("answeredAgoMs"), none}}, ServerState::Unknown, false);
+    row("known from the store", {{contact, words("never")}}, ServerState::Ok, true);
     row("known from the store, lost", {{contact, words("never")}, {problems, QJsonArray{words("last_check_invalid")}}},
-        ServerState::Unreachable, Severity::Critical, false);
-    row("errant", {{words("GtidErrant"), words("3e11fa47-71ca-11e1-9e33-000000000666:1-3")}}, ServerState::Ok,
-        Severity::Warning, true);
+        ServerState::Unreachable, false);
+    row("errant", {{words("GtidErrant"), words("3e11fa47-71ca-11e1-9e33-000000000666:1-3")}}, ServerState::Ok, true);
     row("a member that is out", {{problems, QJsonArray{words("group_replication_member_not_online")}}}, ServerState::Ok,
-        Severity::Warning, true);
-    row("a problem of the future", {{problems, QJsonArray{words("too_hot")}}}, ServerState::Ok, Severity::Ok, true);
+        true);
+    row("a problem of the future", {{problems, QJsonArray{words("too_hot")}}}, ServerState::Ok, true);
 }
 
 void TstFacts::states()
@@ -74,8 +73,45 @@ void TstFacts::states()
         stateOf({serverJson(words("m"), {}, words("m")), serverJson(words("a"), words("m"), words("m"), more)});
     const ServerFacts facts = factsOf(state, *state.find(words("a:3306")));
     QTEST(int(facts.state), "state");
-    QTEST(int(facts.severity), "severity");
+    QCOMPARE(facts.severity, Severity::Ok); // only the service grades
     QTEST(facts.lagSeconds.has_value(), "lagIsKnown");
+}
+
+void TstFacts::verdicts_data()
+{
+    QTest::addColumn<Severity::Value>("severity");
+    QTest::newRow("ok") << Severity::Ok;
+    QTest::newRow("notice") << Severity::Notice;
+    QTest::newRow("warning") << Severity::Warning;
+    QTest::newRow("not-ready") << Severity::Critical;
+    QTest::newRow("failed") << Severity::Critical;
+    QTest::newRow("a-later-word") << Severity::Warning;
+}
+
+void TstFacts::verdicts()
+{
+    Store store([] { return kNow; });
+    store.take(smallFleet());
+    const auto facts = [&store] { return store.digest(words("m:3306")).facts.value({words("a"), 3306}); };
+    const ServerFacts before = facts();
+    store.take(verdictsChange(1, "m", {verdictJson("a", QTest::currentDataTag(), {words("drained")}, "is-errant")}));
+    QTEST(facts().severity, "severity");
+    QCOMPARE(facts().roles, QStringList{words("drained")});
+    QCOMPARE(facts().label.value(u"code").toString(), words("is-errant"));
+    store.take(verdictsChange(2, "m", {}));
+    QVERIFY(facts() == before);
+}
+
+/// A second writer is the healthy master of its own tree.
+void TstFacts::theWorstOfTwoVerdictsCounts()
+{
+    FleetState state = stateOf({serverJson(words("m"), {}, words("m")), serverJson(words("w"), {}, words("w"))});
+    const auto severity = [&state] { return factsOf(state, *state.find(words("w:3306"))).severity; };
+    applyMessage(state, verdictsChange(1, "m", {verdictJson("w", "failed", {}, "is-one-of-two")}), kNow);
+    applyMessage(state, verdictsChange(2, "w", {verdictJson("w", "ok", {words("master")})}), kNow);
+    QCOMPARE(severity(), Severity::Critical);
+    applyMessage(state, changeOf(3, "assessment-removed", {{words("cluster"), words("m:3306")}}), kNow);
+    QCOMPARE(severity(), Severity::Ok);
 }
 
 void TstFacts::roles()
@@ -89,7 +125,6 @@ void TstFacts::roles()
                  serverJson(words("y"), words("x"), words("x"), coMaster)});
     const auto facts = [&](const char *key) { return factsOf(state, *state.find(words(key))); };
     QCOMPARE(facts("m:3306").role, ServerRole::Master);
-    QCOMPARE(facts("m:3306").severity, Severity::Warning); // a read-only master
     QCOMPARE(facts("i:3306").role, ServerRole::Intermediate);
     QCOMPARE(facts("i:3306").replicaCount, 1);
     QCOMPARE(facts("r:3306").role, ServerRole::Replica);
@@ -138,7 +173,6 @@ void TstFacts::downtimeQuietens()
     const FleetState state = stateOf({serverJson(words("m"), {}, words("m")), gone});
     const ServerFacts facts = factsOf(state, *state.find(words("a:3306")));
     QCOMPARE(facts.state, ServerState::Unreachable);
-    QCOMPARE(facts.severity, Severity::Notice);
     QCOMPARE(facts.downtimeReason, words("disks"));
     const ClusterSummary summary = summaryOf(state, words("m:3306"));
     QCOMPARE(summary.downtimedCount, 1);
@@ -166,8 +200,6 @@ void TstFacts::summary()
     QCOMPARE(summary.worstLagSeconds, std::optional<qint64>(70));
     QCOMPARE(summary.laggingCount, 1);
     QCOMPARE(summary.notReplicatingCount, 1);
-    QCOMPARE(summary.problemCount, 2);
-    QCOMPARE(summary.severity, Severity::Critical);
     QStringList troubled;
     for (const Trouble &trouble : troublesOf(store))
         troubled << trouble.id;

@@ -21,9 +21,9 @@ private Q_SLOTS:
     void strangersJoiningMoveNobodyAside();
     void edgesAvoidServers_data() { properties_data(); }
     void edgesAvoidServers();
-    void whoStandsStillColoursOnlyItsOwnWay();
+    void linesOfTwoMastersNeverCoincide_data() { properties_data(); }
+    void linesOfTwoMastersNeverCoincide();
     void manyHaveTheShapeOfAScreen();
-    void whoStandsStillInABlock();
 };
 
 static const LayoutMetrics kMetrics{};
@@ -56,32 +56,55 @@ static QList<int> mastersWithLeaves(int masters, int leaves)
     return parents;
 }
 
+/// Numbers from 0 without a gap; none for a `count` of 0.
+static QList<int> randomBands(qsizetype nodes, int count)
+{
+    std::minstd_rand chance(unsigned(nodes + count));
+    QList<int> bands;
+    for (int i = 0; count > 0 && i < nodes; ++i)
+        bands << (i < count ? i : int(chance() % unsigned(count)));
+    std::ranges::shuffle(bands, chance);
+    return bands;
+}
+
 void TstLayout::properties_data()
 {
     QTest::addColumn<QList<int>>("parents");
-    QTest::newRow("nobody") << QList<int>{};
-    QTest::newRow("one") << QList<int>{-1};
-    QTest::newRow("its own master") << QList<int>{0};
-    QTest::newRow("chain") << QList<int>{-1, 0, 1, 2, 3};
-    QTest::newRow("chain backwards") << QList<int>{1, 2, 3, 4, -1};
-    QTest::newRow("star") << QList<int>{-1, 0, 0, 0, 0};
-    QTest::newRow("big star") << QList<int>(70, 0);
-    QTest::newRow("pair") << QList<int>{1, 0};
-    QTest::newRow("pair with replicas") << QList<int>{1, 0, 0, 0, 1, 1, 4};
-    QTest::newRow("ring of five") << QList<int>{1, 2, 3, 4, 0, 2, 2};
-    QTest::newRow("loners") << QList<int>{-1, -1, -1, -1};
-    QTest::newRow("forty masters with leaves") << mastersWithLeaves(40, 1);
-    QTest::newRow("forty masters with blocks") << mastersWithLeaves(40, 49);
-    QTest::newRow("two trees and a ring") << QList<int>{-1, 0, -1, 2, 5, 4, 4};
-    for (unsigned seed = 1; seed <= 200; ++seed)
-        QTest::addRow("random %u", seed) << randomParents(int(seed % 90) + 2, seed);
-    QTest::newRow("a random two thousand") << randomParents(2000, 99);
+    QTest::addColumn<QList<int>>("bands");
+    const auto rows = [](const char *name, const QList<int> &parents) {
+        for (const int count : {0, 1, 3})
+            QTest::addRow("%s, %d bands", name, count) << parents << randomBands(parents.size(), count);
+    };
+    rows("nobody", {});
+    rows("one", {-1});
+    rows("its own master", {0});
+    rows("chain", {-1, 0, 1, 2, 3});
+    rows("chain backwards", {1, 2, 3, 4, -1});
+    rows("star", {-1, 0, 0, 0, 0});
+    rows("big star", QList<int>(70, 0));
+    rows("pair", {1, 0});
+    rows("pair with replicas", {1, 0, 0, 0, 1, 1, 4});
+    rows("ring of five", {1, 2, 3, 4, 0, 2, 2});
+    rows("loners", {-1, -1, -1, -1});
+    rows("forty masters with leaves", mastersWithLeaves(40, 1));
+    rows("twelve masters with blocks", mastersWithLeaves(12, 20));
+    rows("two trees and a ring", {-1, 0, -1, 2, 5, 4, 4});
+    for (unsigned seed = 1; seed <= 200; ++seed) {
+        const int count = int(seed % 90) + 2;
+        QTest::addRow("random %u", seed) << randomParents(count, seed) << randomBands(count, int(seed % 5));
+    }
+    QTest::newRow("a random five hundred") << randomParents(500, 99) << randomBands(500, 4);
 }
 
 void TstLayout::properties()
 {
     QFETCH(QList<int>, parents);
-    const Layout layout = arrange(parents, kMetrics);
+    QFETCH(QList<int>, bands);
+    const Layout layout = arrange(parents, kMetrics, bands);
+    for (qsizetype band = 1; band < layout.bands.size(); ++band)
+        QVERIFY(layout.bands[band - 1].bottom() < layout.bands[band].top());
+    for (int node = 0; node < bands.size(); ++node)
+        QVERIFY(layout.bands[bands[node]].contains(rectOf(layout, node)));
     QCOMPARE(layout.places.size(), parents.size());
     const QRectF bounds(QPointF(0, 0), layout.size);
     QList<int> byHeight(parents.size());
@@ -121,11 +144,17 @@ void TstLayout::coMastersAreNeighbours()
     QCOMPARE(layout.ringPlaces, (QList<int>{1, 0, 0, 2}));
     const EdgeLists edges = drawEdges({3, 0, 3, 0}, QList<ui::EdgeStyle::Value>(4, ui::EdgeStyle::Solid),
                                       QList<bool>(4, false), layout, layout.places, kMetrics);
-    int vertical = 0;
-    for (const QPolygonF &line : edges[ui::EdgeStyle::Solid])
-        vertical += line.size() == 2 && line[0].x() == line[1].x();
-    QCOMPARE(vertical, 2); // one for each direction
-    QCOMPARE(edges[ui::EdgeStyle::Solid].size(), 4);
+    const QList<QPolygonF> &lines = edges[ui::EdgeStyle::Solid];
+    QCOMPARE(lines.size(), 4);
+    QCOMPARE(lines[0].first(), lines[3].first()); // two halves of one line
+}
+
+static qsizetype columnsOf(const Layout &layout)
+{
+    QSet<int> lefts;
+    for (const QPointF &place : layout.places)
+        lefts << qRound(place.x());
+    return lefts.size();
 }
 
 void TstLayout::leavesStandInABlock()
@@ -134,25 +163,26 @@ void TstLayout::leavesStandInABlock()
     parents[0] = -1;
     const Layout layout = arrange(parents, kMetrics);
     QVERIFY(layout.size.height() < 66 * kMetrics.nodeHeight / 2);
-    QVERIFY(std::count(layout.blockColumns.begin(), layout.blockColumns.end(), 0) < 40);
-    QSet<int> columns(layout.blockColumns.begin(), layout.blockColumns.end());
-    QVERIFY(columns.size() >= 3);
+    QVERIFY(columnsOf(layout) > 3);
     // Up to a dozen stand one below the other.
     const Layout few = arrange({-1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0}, kMetrics);
-    QCOMPARE(few.blockColumns, QList<int>(13, 0));
+    QCOMPARE(columnsOf(few), 2);
 }
 
 /// Whatever the tree, the drawing of many nodes has about the shape of a screen.
 void TstLayout::manyHaveTheShapeOfAScreen()
 {
-    const LayoutMetrics dots{14, 14, 30, 6};
+    const LayoutMetrics dots{14, 14, 16, 6};
     for (const LayoutMetrics &metrics : {kMetrics, dots}) {
         for (const QList<int> &parents : {mastersWithLeaves(40, 49), mastersWithLeaves(40, 1), mastersWithLeaves(49, 0),
                                           mastersWithLeaves(8, 11)}) {
-            const QSizeF size = arrange(parents, metrics).size;
-            const double shape = size.width() / size.height();
-            QVERIFY2(shape > 0.8 && shape < 3.5,
-                     qPrintable(QStringLiteral("%1 servers: %2").arg(parents.size()).arg(shape)));
+            for (const int bands : {0, 2}) {
+                const QSizeF size = arrange(parents, metrics, randomBands(parents.size(), bands)).size;
+                const double shape = size.width() / size.height();
+                QVERIFY2(
+                    shape > 0.8 && shape < 3.5,
+                    qPrintable(QStringLiteral("%1 servers, %2 bands: %3").arg(parents.size()).arg(bands).arg(shape)));
+            }
         }
     }
 }
@@ -168,8 +198,8 @@ void TstLayout::strangersJoiningMoveNobodyAside()
         for (int a = 0; a < 30; ++a) {
             for (int b = 0; b < 30; ++b) {
                 const bool siblings = parents[a] == parents[b] && before.ringPlaces[a] == 0 && before.ringPlaces[b] == 0
-                    && after.blockColumns[a] == before.blockColumns[a]
-                    && after.blockColumns[b] == before.blockColumns[b] && parents[a] > 0;
+                    && before.places[a].x() == before.places[b].x() && after.places[a].x() == after.places[b].x()
+                    && parents[a] > 0;
                 if (siblings && before.places[a].y() < before.places[b].y())
                     QVERIFY(after.places[a].y() < after.places[b].y());
             }
@@ -177,67 +207,65 @@ void TstLayout::strangersJoiningMoveNobodyAside()
     }
 }
 
+/// By the replica; nodes without a master have none.
+static QMap<int, QPolygonF> linesOf(const QList<int> &parents, const Layout &layout)
+{
+    QList<QPolygonF> lines =
+        drawEdges(parents, QList<ui::EdgeStyle::Value>(parents.size(), ui::EdgeStyle::Solid),
+                  QList<bool>(parents.size(), false), layout, layout.places, kMetrics)[ui::EdgeStyle::Solid];
+    QMap<int, QPolygonF> byReplica;
+    for (int node = 0; node < parents.size(); ++node) {
+        if (parents[node] >= 0 && parents[node] != node)
+            byReplica.insert(node, lines.takeFirst());
+    }
+    return byReplica;
+}
+
+static QRectF segmentOf(const QPolygonF &line, qsizetype end)
+{
+    return QRectF(line[end - 1], line[end]).normalized().adjusted(-0.01, -0.01, 0.01, 0.01);
+}
+
 void TstLayout::edgesAvoidServers()
 {
     QFETCH(QList<int>, parents);
-    if (parents.size() > 100)
-        return;
-    const Layout layout = arrange(parents, kMetrics);
-    const EdgeLists edges = drawEdges(parents, QList<ui::EdgeStyle::Value>(parents.size(), ui::EdgeStyle::Dashed),
-                                      QList<bool>(parents.size(), false), layout, layout.places, kMetrics);
-    qsizetype expected = 0;
-    for (int node = 0; node < parents.size(); ++node)
-        expected += parents[node] >= 0 && parents[node] != node;
-    QCOMPARE(edges[ui::EdgeStyle::Dashed].size(), expected);
-    for (const QPolygonF &line : edges[ui::EdgeStyle::Dashed]) {
+    QFETCH(QList<int>, bands);
+    const Layout layout = arrange(parents, kMetrics, bands);
+    const QMap<int, QPolygonF> lines = linesOf(parents, layout);
+    const QPointF half(0, kMetrics.nodeHeight / 2);
+    for (const auto &[replica, line] : lines.asKeyValueRange()) {
+        QCOMPARE(line.last(), layout.places[replica] + half);
+        if (layout.ringPlaces[replica] == 0)
+            QCOMPARE(line.first(), rectOf(layout, parents[replica]).topRight() + half);
         for (qsizetype i = 1; i < line.size(); ++i) {
-            const QRectF segment = QRectF(line[i - 1], line[i]).normalized().adjusted(-0.01, -0.01, 0.01, 0.01);
+            QVERIFY(line[i].x() == line[i - 1].x() || line[i].y() == line[i - 1].y());
+            const QRectF segment = segmentOf(line, i);
             for (int node = 0; node < parents.size(); ++node) {
-                const QRectF inside = rectOf(layout, node).adjusted(0.5, 0.5, -0.5, -0.5);
-                QVERIFY2(!segment.intersects(inside), qPrintable(QStringLiteral("a line crosses %1").arg(node)));
+                if (segment.intersects(rectOf(layout, node).adjusted(0.5, 0.5, -0.5, -0.5)))
+                    QFAIL(qPrintable(QStringLiteral("the line to %1 crosses %2").arg(replica).arg(node)));
             }
         }
     }
 }
 
-void TstLayout::whoStandsStillColoursOnlyItsOwnWay()
+/// They may cross. If they ran on top of each other, nobody could tell which replica has which master.
+void TstLayout::linesOfTwoMastersNeverCoincide()
 {
-    using ui::EdgeStyle::Dashed, ui::EdgeStyle::Solid;
-    const QList<int> parents{-1, 0, 0, 0, 0};
-    const Layout layout = arrange(parents, kMetrics);
-    const QList<bool> orphans(5, false);
-    const double trunk = layout.places[1].x() - kMetrics.columnGap / 2;
-    const auto begin = [&](const QList<ui::EdgeStyle::Value> &styles) {
-        return drawEdges(parents, styles, orphans, layout, layout.places, kMetrics)[Dashed].constFirst().constFirst();
-    };
-    const auto middle = [&](int node) { return layout.places[node].y() + kMetrics.nodeHeight / 2; };
-    // Node 1 is the topmost: its line begins where that of the others ends, at the master's height or at node 2.
-    QCOMPARE(begin({Solid, Dashed, Solid, Solid, Solid}), QPointF(trunk, middle(2)));
-    QCOMPARE(begin({Solid, Solid, Dashed, Solid, Solid}), QPointF(trunk, middle(2)));
-    QCOMPARE(begin({Solid, Dashed, Dashed, Dashed, Dashed}), QPointF(kMetrics.nodeWidth, middle(0)));
-}
-
-/// The same in a block: a stopped replica gets a short line from the trunk of its column's running replicas.
-void TstLayout::whoStandsStillInABlock()
-{
-    using ui::EdgeStyle::Dashed, ui::EdgeStyle::Solid;
-    const QList<int> parents = mastersWithLeaves(49, 0);
-    const Layout layout = arrange(parents, kMetrics);
-    const int still = 40;
-    QVERIFY(layout.blockColumns[still] > 0);
-    QList<ui::EdgeStyle::Value> styles(parents.size(), Solid);
-    styles[still] = Dashed;
-    const auto lines = [&] {
-        return drawEdges(parents, styles, QList<bool>(parents.size(), false), layout, layout.places, kMetrics)[Dashed];
-    };
-    QCOMPARE(lines().size(), 1);
-    QVERIFY(lines().constFirst().boundingRect().width() <= kMetrics.blockGap());
-    // Without a running replica in its column it needs the whole line from the master.
-    for (int node = 0; node < parents.size(); ++node) {
-        if (layout.blockColumns[node] == layout.blockColumns[still])
-            styles[node] = Dashed;
+    QFETCH(QList<int>, parents);
+    QFETCH(QList<int>, bands);
+    const QMap<int, QPolygonF> lines = linesOf(parents, arrange(parents, kMetrics, bands));
+    QList<std::pair<int, QRectF>> segments;
+    for (const auto &[replica, line] : lines.asKeyValueRange()) {
+        for (qsizetype i = 1; i < line.size(); ++i)
+            segments.append({parents[replica], segmentOf(line, i)});
     }
-    QVERIFY(lines().constFirst().boundingRect().width() > kMetrics.nodeWidth);
+    for (const auto &[master, segment] : std::as_const(segments)) {
+        for (const auto &[otherMaster, other] : std::as_const(segments)) {
+            const QRectF common = master < otherMaster ? segment & other : QRectF();
+            if (common.width() + common.height() > 0.1)
+                QFAIL(qPrintable(QStringLiteral("the lines from %1 and %2 coincide").arg(master).arg(otherMaster)));
+        }
+    }
 }
 
 BATON_TEST(TstLayout)

@@ -147,16 +147,20 @@ void TstListModels::clustersAreSortedAndFiltered()
     QJsonObject more{
         {words("clusters"), QJsonArray{cluster("x", "shop10"), cluster("y", "shop9"), cluster("z", "crm")}}};
     tell(snapshotOf({serverJson(words("x"), {}, words("x")), serverJson(words("y"), {}, words("y")),
-                     serverJson(words("z"), {}, words("z"), {{words("contact"), words("hanging")}})},
+                     serverJson(words("z"), {}, words("z"))},
                     2, 0, more));
+    const QJsonObject failed{{words("cluster"), words("z:3306")},
+                             {words("problems"), QJsonArray{QJsonObject{{words("severity"), words("failed")}}}}};
+    tell(changeOf(1, "assessment-changed", {{words("assessment"), failed}}, 2));
     const auto aliases = [&] {
         QStringList list;
         for (int i = 0; i < model.count(); ++i)
             list << model.value(i, "alias").toString();
         return list;
     };
-    QCOMPARE(aliases(),
-             (QStringList{words("crm"), words("shop9"), words("shop10")})); // the worst first, then in natural order
+    QTRY_COMPARE(
+        aliases(),
+        (QStringList{words("crm"), words("shop9"), words("shop10")})); // the worst first, then in natural order
     model.setFilter(words("SHOP"));
     QCOMPARE(aliases(), (QStringList{words("shop9"), words("shop10")}));
     QCOMPARE(model.total(), 3);
@@ -165,11 +169,7 @@ void TstListModels::clustersAreSortedAndFiltered()
     QCOMPARE(model.indexOf(words("z:3306")), -1);
     model.setFilter({});
     QCOMPARE(model.indexOf(words("z:3306")), 0);
-    QVERIFY(
-        m_store->take(changeOf(1, "instance-changed", {{words("server"), serverJson(words("z"), {}, words("z"))}}, 2))
-            .reading
-        == Reading::Applied);
-    m_store->flush();
+    tell(changeOf(2, "assessment-removed", {{words("cluster"), words("z:3306")}}, 2));
     QTRY_COMPARE(aliases(), (QStringList{words("crm"), words("shop9"), words("shop10")}));
     QTRY_COMPARE(model.value(0, "severity").toInt(), int(Severity::Ok));
 }

@@ -60,8 +60,8 @@ void TstRecording::everyMessageIsUnderstood()
     const ClusterSummary summary = summaryOf(state, state.members.begin().key());
     QCOMPARE(summary.alias, recovery.successorKey); // not the name of the dead master
     QCOMPARE(summary.masterKey, recovery.successorKey);
-    QCOMPARE(summary.code, QString());             // the lost one's finding is silenced with it
-    QCOMPARE(summary.severity, Severity::Warning); // the old master is still dead
+    QCOMPARE(summary.code, QString());     // the lost one's finding is silenced with it
+    QCOMPARE(summary.unreachableCount, 1); // the old master is still dead
     QVERIFY(!recovery.summary.isEmpty());
     QVERIFY(recovery.steps.size() > 5);
     for (const KnownStep &step : recovery.steps)

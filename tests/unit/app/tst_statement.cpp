@@ -60,19 +60,6 @@ class TstStatement : public StoreTest
 private Q_SLOTS:
     void init() { begin(); }
 
-    void aReplicaAcknowledgesOnlyIfItsMasterWaits()
-    {
-        tellReadiness(u"may-lose"_s, {});
-        tell(serverChange(next(),
-                          server("a", "m", {{u"SemiSyncReplicaEnabled"_s, true}, {u"SemiSyncReplicaStatus"_s, true}})));
-        QCOMPARE(summary().acknowledgers, QStringList());
-        tell(serverChange(next(),
-                          server("m", "", {{u"SemiSyncMasterEnabled"_s, true}, {u"SemiSyncMasterStatus"_s, true}})));
-        QCOMPARE(summary().acknowledgers, QStringList(u"a:3306"_s));
-        tellReadiness(u"lossless"_s, {.policy = DurabilityPolicy::Lossless, .acknowledgers = {{u"b"_s, 3306}}});
-        QCOMPARE(summary().acknowledgers, QStringList(u"b:3306"_s));
-    }
-
     void aClusterThatLacksItsProtectionIsNotHealthy()
     {
         tellReadiness(u"may-lose"_s, {});

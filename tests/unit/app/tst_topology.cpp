@@ -26,6 +26,12 @@ private Q_SLOTS:
     void linesTellTheState();
     void drawingFollowsARenamedCluster();
     void aFrameTellsOnlyOfWhatChanged();
+    void eachDataCenterHasABand();
+    void whatMostServersHaveIsShared();
+    void aPreviewIsTheTreeAfterwards();
+    void aRunningPlanMovesNobodyAgain();
+    void aServerThatLeavesIsMarked();
+    void aPlanThatMovesNobodyHereIsNotDrawn();
 };
 
 static QString keyAt(const TopologyModel &model, int row)
@@ -169,13 +175,15 @@ void TstTopology::linesTellTheState()
     QCOMPARE(count(EdgeStyle::Dashed), 1);
     tell(serverChange(
         next(), server("b", "m", {{words("SemiSyncReplicaEnabled"), true}, {words("SemiSyncReplicaStatus"), true}})));
-    QCOMPARE(count(EdgeStyle::Double), 1);
+    QCOMPARE(count(EdgeStyle::Thick), 1);
+    tell(verdictsChange(next(), "m", {verdictJson("a", "warning")}));
     QCOMPARE(model.worstKey(), words("a:3306"));
     // The master dies: its replicas still report the same, but receive nothing any more.
     tell(serverChange(next(), serverJson(words("m"), {}, words("m"), {{words("contact"), words("unreachable")}})));
-    QCOMPARE(count(EdgeStyle::Double), 0);
+    QCOMPARE(count(EdgeStyle::Thick), 0);
     QCOMPARE(count(EdgeStyle::Dotted), 1);
     QCOMPARE(count(EdgeStyle::Solid), 1); // from b to c
+    tell(verdictsChange(next(), "m", {verdictJson("a", "warning"), verdictJson("m", "failed")}));
     QCOMPARE(model.worstKey(), words("m:3306"));
 }
 
@@ -222,6 +230,148 @@ void TstTopology::aFrameTellsOnlyOfWhatChanged()
     m_store->flush();
     QCOMPARE(told, 10);
     QCOMPARE(reset.count(), 0);
+}
+
+static QString textOf(const TopologyModel &model, const char *key, const char *role)
+{
+    return model.value(model.indexOf(words(key)), role).toString();
+}
+
+/// An entry of `afterwards.servers`.
+static QVariant planned(const char *host, const char *source, bool moved)
+{
+    const bool isRoot = words(source).isEmpty();
+    return QVariantMap{{words("server"), words(host) + words(":3306")},
+                       {words("source"), isRoot ? QString() : words(source) + words(":3306")},
+                       {words("depth"), isRoot ? 0 : 1},
+                       {words("readOnly"), !isRoot},
+                       {words("moved"), moved}};
+}
+
+static QVariantList switchoverToB()
+{
+    return {planned("b", "", true), planned("a", "b", true), planned("m", "b", true), planned("c", "b", false)};
+}
+
+void TstTopology::eachDataCenterHasABand()
+{
+    TopologyModel model;
+    model.listenTo(m_store.get());
+    model.setMoveMs(0);
+    model.setCluster(words("m:3306"));
+    QCOMPARE(model.bands().size(), 0);
+    tell(serverChange(next(), server("m", "", {{words("DataCenter"), words("fra")}})));
+    tell(serverChange(next(), server("c", "b", {{words("DataCenter"), words("ams")}})));
+    QCOMPARE(model.bands().size(), 3);
+    int number = 0;
+    for (const char *key : {"c:3306", "m:3306", "a:3306"}) {
+        const QVariantMap band = model.bands().at(number++).toMap();
+        QCOMPARE(band[words("name")].toString(), textOf(model, key, "dataCenter"));
+        const double below = placeOf(model, key).y() - band[words("top")].toDouble();
+        QVERIFY(below > 0 && below < band[words("height")].toDouble());
+    }
+    model.setBanded(false);
+    QCOMPARE(model.bands().size(), 0);
+}
+
+void TstTopology::whatMostServersHaveIsShared()
+{
+    TopologyModel model;
+    model.listenTo(m_store.get());
+    model.setCluster(words("m:3306"));
+    const QJsonObject upgraded{{words("Version"), words("8.4.3-log")}};
+    tell(serverChange(next(), server("a", "m", upgraded)));
+    QCOMPARE(model.shared().value(words("version")).toString(), words("8.0.36"));
+    QVERIFY(!model.shared().value(words("isUniform")).toBool());
+    tell(serverChange(next(), server("b", "m", upgraded)));
+    QVERIFY(!model.shared().contains(words("version")));
+    QCOMPARE(model.shared().value(words("binlogFormat")).toString(), words("ROW"));
+}
+
+void TstTopology::aPreviewIsTheTreeAfterwards()
+{
+    TopologyModel model;
+    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
+    model.listenTo(m_store.get());
+    model.setMoveMs(0);
+    model.setCluster(words("m:3306"));
+    tell(verdictsChange(next(), "m", {verdictJson("b", "ok", {words("next-master")})}));
+    model.setPlanned(switchoverToB());
+    const QSizeF room = model.sizeWith(model.metrics());
+    QVERIFY(model.awaitsMoves());
+    QCOMPARE(model.rootKey(), words("m:3306"));
+    QCOMPARE(textOf(model, "b:3306", "move"), words("master"));
+    QCOMPARE(textOf(model, "m:3306", "move"), words("source"));
+    QCOMPARE(textOf(model, "c:3306", "move"), QString());
+    model.setPlanView(TopologyModel::Afterwards);
+    QCOMPARE(model.rootKey(), words("b:3306"));
+    const ServerFacts &old = model.factsAt(model.indexOf(words("m:3306")));
+    QVERIFY(old.readOnly && old.role == ServerRole::Replica);
+    QCOMPARE(model.factsAt(model.indexOf(words("b:3306"))).roles, QStringList());
+    QCOMPARE(model.edges()->countOf(EdgeStyle::Planned), 2);
+    QCOMPARE(model.sizeWith(model.metrics()), room); // so comparing the two does not change the zoom
+    model.setPlanned({});
+    QCOMPARE(model.rootKey(), words("m:3306"));
+    QCOMPARE(textOf(model, "b:3306", "move"), QString());
+}
+
+void TstTopology::aRunningPlanMovesNobodyAgain()
+{
+    TopologyModel model;
+    model.listenTo(m_store.get());
+    model.setMoveMs(0);
+    model.setCluster(words("m:3306"));
+    model.setPlanned(switchoverToB());
+    model.setPlanView(TopologyModel::Underway);
+    const auto places = [&model] {
+        return QList{placeOf(model, "m:3306"), placeOf(model, "a:3306"), placeOf(model, "b:3306"),
+                     placeOf(model, "c:3306")};
+    };
+    const QList<QPointF> promised = places();
+    QCOMPARE(model.factsAt(model.indexOf(words("m:3306"))).role, ServerRole::Master);
+    const QString b = words("b");
+    for (const QJsonObject &step : {server("a", "b"), serverJson(b, {}, b), serverJson(words("a"), b, b),
+                                    serverJson(words("c"), b, b), serverJson(words("m"), b, b)}) {
+        QVERIFY(model.awaitsMoves());
+        tell(serverChange(next(), step));
+        QCOMPARE(places(), promised);
+    }
+    QVERIFY(!model.awaitsMoves());
+    model.setPlanned({});
+    QCOMPARE(places(), promised);
+}
+
+void TstTopology::aServerThatLeavesIsMarked()
+{
+    TopologyModel model;
+    model.listenTo(m_store.get());
+    model.setMoveMs(0);
+    model.setCluster(words("m:3306"));
+    model.setPlanView(TopologyModel::Afterwards);
+    model.setPlanned({planned("b", "", true), planned("a", "b", true), planned("c", "b", false)});
+    QCOMPARE(textOf(model, "m:3306", "move"), words("leaves"));
+    QCOMPARE(model.rootKey(), words("b:3306"));
+    model.setPlanned({planned("m", "", false), planned("a", "m", false), planned("b", "m", false)});
+    QCOMPARE(textOf(model, "c:3306", "move"), words("leaves"));
+    QCOMPARE(placeOf(model, "c:3306").x(), 0.0);
+}
+
+void TstTopology::aPlanThatMovesNobodyHereIsNotDrawn()
+{
+    TopologyModel model;
+    model.listenTo(m_store.get());
+    model.setCluster(words("m:3306"));
+    model.setPlanView(TopologyModel::Afterwards);
+    tell(serverChange(next(), serverJson(words("x"), {}, words("x"))));
+    tell(verdictsChange(next(), "m", {verdictJson("a", "warning")}));
+    const QVariantList same{planned("m", "", false), planned("a", "m", false), planned("b", "m", false),
+                            planned("c", "b", false)};
+    for (const QVariantList &servers : {same, QVariantList{planned("x", "y", true)}}) {
+        model.setPlanned(servers);
+        QVERIFY(!model.awaitsMoves());
+        QCOMPARE(model.count(), 4);
+        QCOMPARE(model.worstKey(), words("a:3306"));
+    }
 }
 
 BATON_TEST(TstTopology)
