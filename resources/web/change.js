@@ -7,7 +7,7 @@ import { t } from './i18n.js';
 import { actionPath, operationOf } from './operations.js';
 import { path } from './routes.js';
 
-/** @typedef {'menu' | 'form' | 'loading' | 'destinations' | 'ready' | 'refused' | 'running' | 'unknown' | 'done' | 'failed' | 'closed'} Phase */
+/** @typedef {'menu' | 'form' | 'loading' | 'destinations' | 'ready' | 'refused' | 'running' | 'unknown' | 'started' | 'done' | 'failed'} Phase */
 
 /** @param {unknown} error */
 const messageOf = error => /** @type {Error} */ (error).message;
@@ -43,6 +43,10 @@ export class Change {
     this.preview = undefined;
     /** @type {PlanRun | undefined} */
     this.run = undefined;
+    /** @type {Job | Drain | undefined} What goes on in the service after the response, in the phase `started`. */
+    this.work = undefined;
+    this.isWorkCurrent = true;
+    this.isFollowing = false;
     /** @type {Action | undefined} */
     this.undo = undefined;
     /** @type {string[]} The UIDs of earlier runs of the same plan. */
@@ -58,10 +62,15 @@ export class Change {
 
   /** What the user must type to confirm; empty for nothing. */
   get nameToType() {
-    if (!this.preview || this.preview.danger === null) return '';
+    if (!this.preview || this.preview.danger === null || this.operation.preview === 'undrain') return '';
     if (this.preview.danger) return this.preview.danger.name;
     // A leader of version 0.10.0 does not say which changes are harmless.
     return this.action.cluster ? clusterTitle(this.action.cluster) : this.action.subject;
+  }
+
+  /** The clusters for which a drain needs `--allow-unprotected`. */
+  get unprotected() {
+    return /** @type {Drain | undefined} */ (this.preview)?.unprotected ?? [];
   }
 
   /** @param {Phase} phase */
@@ -106,8 +115,24 @@ export class Change {
     this.enter('ready', message);
   }
 
-  /** Asks how far the confirmed plan has got. */
+  /** Asks how far the confirmed change has got. */
   async follow() {
+    if (this.isFollowing || !['running', 'started'].includes(this.phase)) return;
+    this.isFollowing = true;
+    await (this.work ? this.followWork(this.work) : this.followPlan());
+    this.isFollowing = false;
+  }
+
+  /** @param {Job | Drain} work */
+  async followWork(work) {
+    /** @type {(Job | Drain)[]} */
+    const all = await this.send('tasks' in work ? path('v2/job', work.id) : 'v2/drains').then(reply => [reply.value].flat(), () => []);
+    const found = all.find(one => one.id === work.id);
+    Object.assign(this, { work: found ?? work, isWorkCurrent: Boolean(found) });
+    this.onChange();
+  }
+
+  async followPlan() {
     const run = (await this.runs()).find(one => !this.earlier.includes(one.uid));
     if (run && !this.run?.ended) this.run = run; // responses may overtake each other
     this.onChange();
@@ -119,10 +144,12 @@ export class Change {
    */
   async confirm(values) {
     if (this.isBusy || !['form', 'ready', 'unknown'].includes(this.phase)) return;
-    if (this.phase === 'ready' && this.nameToType && values.name?.trim() !== this.nameToType) {
-      return this.enter('ready', t('Type %1 to confirm.', this.nameToType));
+    if (this.phase === 'ready') {
+      if (this.unprotected.length && !values.unprotected) return this.enter('ready', t('Tick the box to accept that.'));
+      if (this.nameToType && values.name?.trim() !== this.nameToType) return this.enter('ready', t('Type %1 to confirm.', this.nameToType));
+      this.terms = (this.operation.fields ?? []).map(({ name }) => `&${name}=${encodeURIComponent(values[name] ?? '')}`).join('')
+        + (values.unprotected ? '&allow-unprotected=1' : '');
     }
-    if (this.phase === 'ready') this.terms = (this.operation.fields ?? []).map(({ name }) => `&${name}=${encodeURIComponent(values[name] ?? '')}`).join('');
     this.isBusy = true;
     await (this.phase === 'form' ? this.submit(values) : this.carryOut());
     this.isBusy = false;
@@ -137,7 +164,7 @@ export class Change {
     try {
       const { message = '', warning = '' } = await this.send(target, 'POST');
       this.warning = warning;
-      this.enter(warning ? 'done' : 'closed', message);
+      this.enter('done', message);
     } catch (error) {
       this.enter('form', hasNoResult(error) ? t('No response from Baton. The change may have been made: check before you retry.') : messageOf(error));
     }
@@ -146,15 +173,18 @@ export class Change {
   async carryOut() {
     this.enter('running');
     try {
-      const { message = '', reason } = await this.send(requestOf(this.action, `confirm=${this.preview?.hash}&id=${this.requestId}${this.terms}`), 'POST');
+      const { value, message = '', reason } = await this.send(requestOf(this.action, `confirm=${this.preview?.hash ?? ''}&id=${this.requestId}${this.terms}`), 'POST');
       this.hasProblems = Boolean(reason?.args.length);
-      if (this.operation.preview !== 'plan') return this.enter('closed');
-      await Promise.all([this.follow(), this.findUndo()]);
+      if (this.operation.preview !== 'plan') {
+        this.work = value;
+        return this.enter('started');
+      }
+      await Promise.all([this.followPlan(), this.findUndo()]);
       this.enter('done', message);
     } catch (error) {
       const { status, details } = /** @type {ServiceError} */ (error);
       if (status === 409 && details) return this.show(/** @type {Plan} */ (details), t('The topology has changed, and nothing was done. This is the new plan.'));
-      await this.follow();
+      await this.followPlan();
       if (hasNoResult(error)) this.enter('unknown', t('No response from Baton. Repeat the request to get its result; it is not carried out twice.'));
       else this.enter('failed', messageOf(error));
     }

@@ -3,14 +3,14 @@
 // Markup of the dialog, in each phase of a change.
 import { moveTo } from './change.js';
 import { h } from './dom.js';
-import { drainPreview } from './drains.js';
+import { drainActions, drainPreview, drainProgress, drainVerdict, undrainPreview } from './drains.js';
 import { affectedBy } from './fleet.js';
-import { address, clusterTitle } from './health.js';
+import { address, clusterTitle, successVerdict, verdict } from './health.js';
 import { serviceText, t, wordingText } from './i18n.js';
-import { jobPreview } from './jobs.js';
+import { jobPreview, jobProgress, jobVerdict } from './jobs.js';
 import { operationOf } from './operations.js';
 import { note, notice, pending } from './parts.js';
-import { planNotices, planOutcome, planSteps } from './plans.js';
+import { lossNotices, planOutcome, planSteps } from './plans.js';
 import { problemNotices } from './problemview.js';
 
 /** @typedef {import('./change.js').Change} Change */
@@ -35,22 +35,28 @@ function destinationView(action, destination) {
   return choice(move, `${name} · ${operationOf(move.kind).title}`);
 }
 
-/** @param {Afterwards} afterwards */
-const afterwardsView = ({ problems, protection }) => h('div.afterwards', [
-  h('h3', t('Afterwards')),
-  ...problemNotices(problems),
-  !problems.length && note([t('Baton expects no new problem.'), protection && wordingText(protection)].filter(Boolean).join(' ')),
-]);
-
 /** @param {Change} change @param {Markup} present @returns {Child[]} */
-function previewView({ preview, run, phase }, present) {
+function previewView({ preview, run, work, phase, operation }, present) {
+  if (work) return 'tasks' in work ? jobProgress(work) : drainProgress(work);
   if (!preview) return [];
   if ('tasks' in preview) return [...jobPreview(preview), present];
-  if ('clusters' in preview) return [...drainPreview(preview), present];
+  if ('clusters' in preview) return operation.preview === 'undrain' ? undrainPreview(preview) : drainPreview(preview);
   const steps = planSteps(run?.plan ?? preview, run?.steps ?? []);
-  if (phase !== 'ready') return [...phase === 'done' ? planNotices({ ...run?.plan ?? preview, warnings: [] }) : [], steps];
-  return [...planOutcome(preview), preview.afterwards && afterwardsView(preview.afterwards), h('details', [h('summary', t('Steps')), steps])];
+  if (phase !== 'ready') return [...phase === 'done' ? lossNotices(run?.plan ?? preview) : [], steps];
+  return [...planOutcome(preview), h('details', [h('summary', t('Steps')), steps])];
 }
+
+/** @param {Plan | Job | Drain} preview */
+const dangerView = preview => preview.danger
+  && h(`div.headline.${'afterwards' in preview && preview.afterwards?.allClear ? 'warning' : 'critical'}`, h('div', h('p', wordingText(preview.danger))));
+
+/** @param {Change} change @param {string} user @returns {Child[]} */
+const termsOf = ({ operation, unprotected, nameToType }, user) => [
+  h('div.fields', operation.fields?.map(field => fieldView(field, user))),
+  unprotected.length > 0 && h('label.consent', [h('input', [], { type: 'checkbox', name: 'unprotected' }),
+    t('Accept that %1 loses its protection or its last candidate.', unprotected.join(', '))]),
+  nameToType && fieldView({ name: 'name', label: t('Type %1 to confirm.', nameToType) }, user),
+];
 
 /** @param {Change} change @param {string} user @param {ClusterState[]} states @returns {Child[]} */
 function bodyOf(change, user, states) {
@@ -67,12 +73,20 @@ function bodyOf(change, user, states) {
   }
 }
 
-/** @param {Change} change */
-function resultOf({ phase, message, warning, hasProblems }) {
-  if (phase === 'running') return notice('info', t('Running'));
-  if (phase !== 'done') return message && notice(phase === 'ready' ? 'warning' : 'critical', serviceText(message));
-  const isClean = !warning && !hasProblems;
-  return notice(isClean ? 'info' : 'warning', `${isClean ? t('Done') : t('Succeeded with problems')}: ${serviceText(message)} ${serviceText(warning)}`);
+/** @param {Change} change @param {boolean} isCurrent @returns {Verdict | undefined} */
+function statusOf({ phase, work, isWorkCurrent, run, preview, warning, hasProblems }, isCurrent) {
+  if (work && !(isCurrent && isWorkCurrent)) return verdict('unknown', t('Unknown'));
+  if (work) return 'tasks' in work ? jobVerdict(work) : drainVerdict(work);
+  if (phase === 'running') return verdict('info', t('Running'));
+  return phase === 'done' ? successVerdict(run?.plan ?? /** @type {Plan} */ (preview), hasProblems || Boolean(warning), t('Done')) : undefined;
+}
+
+/** @param {Change} change @param {boolean} isCurrent */
+function resultOf(change, isCurrent) {
+  const { phase, message, warning } = change;
+  const status = statusOf(change, isCurrent);
+  if (!status) return message && notice(phase === 'ready' ? 'warning' : 'critical', serviceText(message));
+  return h(`div.headline.result.${status.level}`, h('div', [h('p', status.text), note(serviceText(message)), note(serviceText(warning))]));
 }
 
 /**
@@ -80,20 +94,20 @@ function resultOf({ phase, message, warning, hasProblems }) {
  * @param {ClusterState[]} [states]
  */
 export function changeView(change, user, mayAct, states = []) {
-  const { phase, operation, isBusy, nameToType, undo } = change;
+  const { phase, operation, isBusy, nameToType, undo, preview, work } = change;
   const awaitsConfirmation = phase === 'form' || phase === 'ready';
   return h('form', [
     h('div.title', [h('h2', operation.title, { tabindex: '-1' }), h('span.muted', change.action.subject)]),
+    phase === 'ready' && preview && dangerView(preview),
     h('div.body', bodyOf(change, user, states)),
-    phase === 'ready' && operation.fields && h('div.body', operation.fields.map(field => fieldView(field, user))),
-    phase === 'ready' && change.preview?.danger && h('strong', wordingText(change.preview.danger)),
-    phase === 'ready' && nameToType && fieldView({ name: 'name', label: t('Type %1 to confirm.', nameToType) }, user),
-    h('div', [resultOf(change), awaitsConfirmation && !mayAct && notice('critical', t('The data are stale, so nothing can be changed.'))], { role: 'alert' }),
+    phase === 'ready' && h('div', termsOf(change, user)),
+    h('div', [resultOf(change, mayAct), awaitsConfirmation && !mayAct && notice('critical', t('The data are stale, so nothing can be changed.'))], { role: 'alert' }),
     h('div.row', [
       h('button', awaitsConfirmation ? t('Cancel') : t('Close'), { type: 'reset' }),
       awaitsConfirmation && h(nameToType ? 'button.primary.danger' : 'button.primary', operation.title, { 'aria-disabled': String(isBusy || !mayAct) }),
       phase === 'unknown' && h('button.primary', t('Repeat the request')),
       phase === 'done' && undo && choice(undo, t('Undo')),
+      ...work && 'clusters' in work && work.state === 'blocked' ? drainActions(work).map(one => choice(one, operationOf(one.kind).title)) : [],
     ]),
   ]);
 }

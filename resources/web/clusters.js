@@ -1,20 +1,21 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The views of the present: all clusters, problems, one cluster, its pools, search.
+import { doctorView } from './doctor.js';
 import { h } from './dom.js';
 import { drainsSection } from './drains.js';
 import { oldMasters } from './fleet.js';
+import { figureTitles, figureView, figuresView, headline, leadingProblems } from './headline.js';
 import { address, clusterTitle } from './health.js';
-import { durationText, t, wordingText } from './i18n.js';
+import { t, wordingText } from './i18n.js';
 import { jobsSection } from './jobs.js';
 import { lagSection } from './lag.js';
 import { clusterAction, keyOf } from './operations.js';
 import { ROW_LIMIT, actionButton, filterField, link, list, note, notice, pending, section, serverLink, showAllButton, table } from './parts.js';
-import { clusterBadge, problemList } from './problemview.js';
+import { clusterBadge, otherRemedies, problemList } from './problemview.js';
 import { unacknowledged } from './records.js';
 import { path } from './routes.js';
-import { serverDetails, serverTable } from './servers.js';
-import { doctorView, statementSummary, statementView } from './statement.js';
+import { serverDetails, serverTable, sharedVersion } from './servers.js';
 import { fleetButtons, serviceProblems } from './switches.js';
 import { topology } from './topology.js';
 
@@ -27,17 +28,15 @@ function clusterRow(state) {
   return h(`tr.card.${state.level}`, [
     h('td.name', clusterLink(state)),
     h('td.short', clusterBadge(state)),
-    h('td.short', cluster.ClusterName),
     h('td.short', String(cluster.CountInstances), { 'data-label': t('Servers') }),
-    h('td.short', cluster.MaxLagSeconds === undefined ? '–' : durationText(cluster.MaxLagSeconds * 1_000), { 'data-label': t('Lag') }),
-    h('td.text', statementSummary(state)),
+    ...figureTitles().map(([name, title]) => h('td.short', figureView(state, name), { 'data-label': title })),
     h('td.text', [problems[0] && h('p', wordingText(problems[0])), problems.length > 1 && note(t('Problems: %1', problems.length))]),
   ]);
 }
 
 /** @param {Context} context @param {ClusterState[]} states */
 const clusterTable = (context, states) => h('div', [
-  table('clusters', [t('Cluster'), t('Status'), t('Master'), t('Servers'), t('Lag'), t('If the master fails'), t('Problems')],
+  table('clusters', [t('Cluster'), t('Status'), t('Servers'), ...figureTitles().map(([, title]) => title), t('Problems')],
     states.slice(0, context.showAll ? Infinity : ROW_LIMIT).map(clusterRow)),
   showAllButton(context, states.length),
 ]);
@@ -94,42 +93,50 @@ export function readServers(context) {
   return { servers: context.read(alias ? path('cluster/alias', alias) : path('cluster/instance', host, port)) };
 }
 
+/** @param {Context} context @param {Cluster} cluster */
+function clusterMenu(context, cluster) {
+  const isPaused = /** @type {Pause[]} */ (context.read('v2/failover-pauses').value ?? []).some(pause => pause.cluster === cluster.ClusterName);
+  const kinds = ['graceful-master-takeover-auto', 'rolling-restart', isPaused ? 'resume-failover' : 'pause-failover'];
+  return actionButton(context, { ...clusterAction('menu', cluster), kinds }, t('Cluster operations'), { 'class': 'quiet', 'aria-haspopup': 'dialog' });
+}
+
 /** @param {Context} context @param {Fleet} fleet @returns {Child[]} */
-export function clusterView(context, { states, complete, failed }) {
+export function clusterView(context, { states, failed }) {
   const { cluster, alias, host, port } = context.route.args;
   const { servers, former } = readServers(context);
   const selected = host ? { Hostname: host, Port: Number(port) } : undefined;
   if (!servers.value?.length) return [h('h1', selected ? address(selected) : cluster ?? alias), servers.value ? note(t('Nothing found.')) : pending(servers)];
   const name = servers.value[0].ClusterName;
-  const state = states.find(one => one.cluster.ClusterName === name);
-  const info = state?.cluster ?? { ClusterName: name, ClusterAlias: '', CountInstances: servers.value.length };
+  const assessed = states.find(one => one.cluster.ClusterName === name);
+  const state = servers.fresh ? assessed : undefined;
+  const info = assessed?.cluster ?? { ClusterName: name, ClusterAlias: '', CountInstances: servers.value.length };
   const title = clusterTitle(info);
   const members = new Set(servers.value.map(server => address(server.Key)));
   /** @type {Instance[]} */
-  const detached = (state?.detached ?? []).filter(one => !members.has(one.server)).map(one => keyOf(one.server))
+  const detached = (assessed?.detached ?? []).filter(one => !members.has(one.server)).map(one => keyOf(one.server))
     .flatMap(key => context.read(path('instance', key.Hostname, key.Port)).value ?? []);
-  const isPaused = /** @type {Pause[]} */ (context.read('v2/failover-pauses').value ?? []).some(pause => pause.cluster === name);
-  const kinds = ['graceful-master-takeover-auto', 'rolling-restart', isPaused ? 'resume-failover' : 'pause-failover'];
-  const problems = state && problemList(context, state);
+  /** @type {Resource<Readiness[]>} */
+  const readiness = context.read(path('v2/readiness', name));
+  const leading = leadingProblems(state);
+  const problems = assessed && problemList(context, assessed, leading);
   return [
-    h('div.title', [
-      h('h1', title),
-      state && servers.fresh && clusterBadge(state),
-      h('div.row', kinds.map(kind => actionButton(context, clusterAction(kind, info)))),
-    ]),
+    h('div.title', [h('h1', title), state && clusterBadge(state), h('span.muted', sharedVersion(servers.value)), h('div.row', clusterMenu(context, info))]),
     failed && pending(failed),
+    state?.state && !state.figures && notice('info', t('The leader runs an older version of Baton, which gives no figures and no states of servers.')),
     former && notice('info', t('%1 was replaced by %2.', former, name)),
-    state ? statementView(state) : notice('unknown', t('Readiness unknown')),
+    headline(context, state, readiness.fresh ? readiness.value ?? [] : []),
+    figuresView(state),
     h('div.board', [
-      topology(context, info, [...servers.value, ...detached], Boolean(state) && complete && servers.fresh, state),
+      topology(context, info, [...servers.value, ...detached], assessed && { ...assessed, complete: assessed.complete && servers.fresh }),
       h('aside', [
-        problems && h('div.problems', section(t('Problems'), problems)),
-        selected && section(address(selected), serverDetails(context, selected, info)),
+        selected && section(address(selected), serverDetails(context, selected, info, state)),
+        h('div', leading.map(one => otherRemedies(context, info, one))),
+        problems && h('div.problems', section(leading.length ? t('Further problems') : t('Problems'), problems)),
         unacknowledged(context, one => [one.AnalysisEntry.AnalyzedInstanceKey, one.SuccessorKey].some(key => key && members.has(address(key))), info),
         drainsSection(context, title),
         lagSection(context, name),
         jobsSection(context, name),
-        state && doctorView(context, state),
+        doctorView(context, readiness.value ?? []),
         h('div.row', link(t('Recoveries'), title === name ? 'audit-recovery' : path('audit-recovery/alias', title))),
       ]),
     ]),
@@ -146,7 +153,7 @@ export function poolsView(context) {
 }
 
 /** @param {Context} context @param {Fleet} fleet @returns {Child[]} */
-export function searchView(context, { states, complete }) {
+export function searchView(context, { states }) {
   const text = context.route.args.s.trim();
   if (!text) return [h('h1', t('Search')), note(t('Cluster, host, data centre, version or tag'))];
   const clusters = matching(states, text);
@@ -155,7 +162,7 @@ export function searchView(context, { states, complete }) {
   return [
     h('h1', `${t('Search')}: ${text}`),
     clusters.length > 0 && section(t('Clusters'), clusterTable(context, clusters)),
-    servers.value ? servers.value.length > 0 && section(t('Servers'), serverTable(context, servers.value, complete && servers.fresh, states)) : pending(servers),
+    servers.value ? servers.value.length > 0 && section(t('Servers'), serverTable(context, servers.value, servers.fresh, states)) : pending(servers),
     !clusters.length && servers.value?.length === 0 && note(t('Nothing found.')),
   ];
 }

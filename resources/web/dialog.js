@@ -16,7 +16,7 @@ export class Dialog {
     this.mayAct = false;
     /** @type {ClusterState[]} */
     this.states = [];
-    /** @type {{change: Change, element: HTMLDialogElement, drawn: string, restoreFocus: () => void} | undefined} */
+    /** @type {{change: Change, element: HTMLDialogElement, drawn: string, restoreFocus: () => void, timer: number} | undefined} */
     this.shown = undefined;
   }
 
@@ -26,7 +26,7 @@ export class Dialog {
     this.close();
     const element = document.body.appendChild(document.createElement('dialog'));
     const change = new Change(action, this.send, () => this.draw());
-    this.shown = { change, element, drawn: '', restoreFocus: rememberFocus() };
+    this.shown = { change, element, drawn: '', restoreFocus: rememberFocus(), timer: window.setInterval(() => change.follow(), FOLLOW_EVERY_MS) };
     element.addEventListener('submit', event => this.submit(event, change));
     // A change that runs goes on in the service.
     for (const type of ['reset', 'cancel', 'close']) element.addEventListener(type, () => this.shown?.element === element && this.close());
@@ -36,6 +36,7 @@ export class Dialog {
   }
 
   close() {
+    clearInterval(this.shown?.timer);
     this.shown?.element.close();
     this.shown?.element.remove();
     this.shown?.restoreFocus();
@@ -47,16 +48,13 @@ export class Dialog {
     event.preventDefault();
     if (!this.mayAct && change.phase !== 'unknown') return;
     const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
-    const timer = setInterval(() => change.follow(), FOLLOW_EVERY_MS);
     await change.confirm(Object.fromEntries([...form].map(([name, value]) => [name, String(value)])));
-    clearInterval(timer);
     this.onSent();
   }
 
   draw() {
     if (!this.shown) return;
     const { change, element, drawn } = this.shown;
-    if (change.phase === 'closed') return this.close();
     const view = `${change.phase} ${change.preview?.hash}`;
     if (view !== drawn) element.replaceChildren();
     element.setAttribute('aria-label', change.operation.title);

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Joins the API's lists into one state for each cluster.
 import { clusterTitle, compareNames, stateVerdict, worstFirst } from './health.js';
-import { path } from './routes.js';
 
 /**
  * The API gives a replaced master a cluster of its own. The page shows it with the cluster that it has left.
@@ -10,44 +9,30 @@ import { path } from './routes.js';
  */
 export const oldMasters = ({ read }) => read('v2/old-masters').value ?? [];
 
-/** @param {Context} context @param {Map<string, ClusterState>} states @param {Readiness[]} readiness */
-function addReadiness({ read }, states, readiness) {
-  // A raft leader of an older version makes no statement.
-  for (const one of readiness.filter(each => each.statement)) {
-    // A tree within a cluster can have a master, and so a readiness, of its own.
-    const name = states.has(one.cluster) ? one.cluster : read(path('instance', one.master.Hostname, one.master.Port)).value?.ClusterName;
-    states.get(name)?.readiness.push(one);
-  }
-  if ([...states.values()].every(state => state.readiness.length)) return;
-  for (const master of /** @type {Instance[]} */ (read('masters').value ?? [])) {
-    const state = states.get(master.ClusterName);
-    if (state) state.isGroup = Boolean(master.ReplicationGroupName);
-  }
-}
-
 /**
  * The number of requests does not grow with the fleet.
  * @param {Context} context @returns {Fleet}
  */
 export function readFleet(context) {
   const { read, trusted, fromStandby } = context;
-  const clusters = /** @type {Resource<Cluster[]>} */ (read('clusters-info?lag=1'));
+  const clusters = /** @type {Resource<Cluster[]>} */ (read('clusters-info'));
   const assessments = /** @type {Resource<Assessment[]>} */ (read('v2/assessments?cached=1'));
   const downtimed = /** @type {Resource<Instance[]>} */ (read('downtimed'));
-  const readiness = /** @type {Resource<Readiness[]>} */ (read('v2/readiness?summary=1')); // the largest, so the others do not wait for it
-  const sources = [assessments, downtimed, readiness];
+  const sources = [assessments, downtimed];
   const complete = trusted && clusters.fresh && sources.every(source => source.fresh);
   const assessed = new Map(assessments.value?.map(one => [one.cluster, one]));
   const homes = new Map(assessments.value?.flatMap(one => one.detached.map(({ server }) => [server, one.cluster])));
   /** @type {Map<string, ClusterState>} */
   const states = new Map(clusters.value?.filter(({ ClusterName: name }) => assessed.has(name) || !homes.has(name)).map(cluster => {
-    const { state, problems, detached } = assessed.get(cluster.ClusterName) ?? { state: '', problems: [], detached: [] };
+    const { state, problems, detached, figures, servers } = assessed.get(cluster.ClusterName) ?? { state: '', problems: [], detached: [] };
     // Good news needs current data from the leader.
     const shown = stateVerdict(state === 'ok' && (!complete || fromStandby) ? '' : state);
-    return [cluster.ClusterName, { cluster, state, ...shown, problems, detached, downtimed: [], readiness: [], isGroup: false, complete }];
+    return [cluster.ClusterName, {
+      cluster, state, ...shown, problems, detached, figures, servers: servers && new Map(servers.map(one => [one.server, one])),
+      downtimed: [], isFresh: assessments.fresh, complete,
+    }];
   }));
   for (const server of downtimed.value ?? []) states.get(homes.get(server.ClusterName) ?? server.ClusterName)?.downtimed.push(server);
-  if (clusters.value && readiness.value && readiness.fresh) addReadiness(context, states, readiness.value.filter(one => !homes.has(one.cluster)));
   const ranked = [...states.values()].sort((a, b) => worstFirst(a, b) || Number(b.state === 'failed') - Number(a.state === 'failed')
     || compareNames(clusterTitle(a.cluster), clusterTitle(b.cluster)));
   return { clusters, complete, failed: sources.find(source => source.error && !source.value), states: ranked };

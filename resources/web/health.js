@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Gives servers and recoveries a colour and a label. How bad a server's state is comes from the service; `ok` needs current data.
-import { t } from './i18n.js';
+// Gives servers and recoveries a colour and a label. The states of clusters and servers come from the service; `ok` needs current data.
+import { t, wordingText } from './i18n.js';
 
 /** @type {Level[]} */
 const LEVELS = ['critical', 'warning', 'unknown', 'info', 'ok'];
@@ -29,13 +29,16 @@ export const verdict = (level, text) => ({ level, text });
 /** @param {Level} level */
 export const levelText = level => ({ critical: t('Critical'), warning: t('Warning'), unknown: t('Unknown'), info: t('Info'), ok: t('OK') })[level];
 
-/** @param {string} state of an assessment @returns {Verdict} */
+/** @param {string} state of a cluster, a figure or a server @returns {Verdict} */
 export const stateVerdict = state => ({
   'failed': verdict('critical', t('Failed')), 'not-ready': verdict('critical', t('Not ready')), 'warning': verdict('warning', t('Warning')),
-  'ok': verdict('ok', t('OK')),
+  'notice': verdict('info', ''), 'ok': verdict('ok', t('OK')),
 })[state] ?? verdict('unknown', t('Unknown'));
 
-/** @param {Instance} server */
+/**
+ * A fact, for a server to which the service gives no label.
+ * @param {Instance} server
+ */
 function faultText(server) {
   if (!server.IsLastCheckValid) return t('Unreachable');
   if (!server.IsRecentlyChecked) return t('Not checked recently');
@@ -45,20 +48,13 @@ function faultText(server) {
   return server.ReplicationIOThreadState === THREAD.running ? '' : t('IO thread connecting');
 }
 
-/** @param {Instance} server @param {boolean} fresh @param {Problem[]} problems of its cluster @returns {Verdict} */
-export function serverVerdict(server, fresh, problems = []) {
-  const fault = isLost(server) ? t('Lost in recovery') : faultText(server);
-  const problem = problems.find(one => one.servers.includes(address(server.Key)));
-  if (problem) {
-    const { level, text } = stateVerdict(problem.severity);
-    const label = {
-      'lag': t('Lagging'), 'errant': t('Errant transactions'), 'member-not-online': t('Group member not online'), 'cannot-probe': t('Probe fails'),
-    }[problem.code];
-    // A server that works does not look broken only because it could not be replaced.
-    return verdict(problem.severity === 'not-ready' && !fault ? 'warning' : level, label ?? (fault || text));
-  }
-  if (server.IsDowntimed && !isLost(server)) return verdict('info', fault ? `${t('In downtime')} · ${fault}` : t('In downtime'));
-  return fault || !fresh ? verdict('unknown', fault || t('Unknown')) : verdict('ok', t('OK'));
+/** @param {Instance} server @param {ClusterState} [state] of its cluster @returns {Verdict} */
+export function serverVerdict(server, state) {
+  const listed = state?.servers?.get(address(server.Key));
+  const { level, text } = stateVerdict(listed?.state ?? 'ok');
+  if (listed?.label) return verdict(level, wordingText(listed.label));
+  if (!state?.servers || !state.complete) return verdict('unknown', faultText(server) || t('Unknown'));
+  return verdict(level, text || faultText(server));
 }
 
 /**
@@ -76,11 +72,17 @@ export function errorText(quoted) {
 /** @param {Instance} server */
 export const hasSqlError = server => server.ReplicationSQLThreadState === THREAD.stopped && errorText(server.LastSQLError) !== '';
 
-/** @param {Recovery} recovery @param {boolean} hasFailedHook @param {number} lost transactions @returns {Verdict} */
-export function recoveryVerdict(recovery, hasFailedHook, lost) {
+/** @param {Plan | null | undefined} plan one that has succeeded @param {boolean} hasProblems @param {string} text for a plain success @returns {Verdict} */
+export function successVerdict(plan, hasProblems, text) {
+  if (plan?.knownLoss) return verdict('warning', t('Transactions lost: %1', plan.knownLoss));
+  if (plan?.unknownLoss) return verdict('warning', t('Transactions may be lost'));
+  return hasProblems ? verdict('warning', t('Succeeded with problems')) : verdict('info', text);
+}
+
+/** @param {Recovery} recovery @param {boolean} hasFailedHook @param {Dossier} [dossier] only that tells of losses @returns {Verdict} */
+export function recoveryVerdict(recovery, hasFailedHook, dossier) {
   if (!recovery.RecoveryEndTimestamp) return verdict('warning', t('Running'));
   if (!recovery.IsSuccessful) return verdict('critical', t('Failed'));
-  if (lost > 0) return verdict('warning', t('Transactions lost: %1', lost));
-  return hasFailedHook || recovery.LostReplicas.length || recovery.AllErrors?.some(Boolean)
-    ? verdict('warning', t('Succeeded with problems')) : verdict('info', t('Succeeded'));
+  if (!dossier) return verdict('unknown', t('Not fully checked'));
+  return successVerdict(dossier.plan, hasFailedHook || recovery.LostReplicas.length > 0 || Boolean(recovery.AllErrors?.some(Boolean)), t('Succeeded'));
 }

@@ -48,7 +48,7 @@ function readCodes(qml, linguist) {
 function templateOf([english, text]) {
   // Free text is accepted only where a sentence quotes it; elsewhere a placeholder is a list of names or a quantity.
   const source = english.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/([:;("] ?)?%\d/g,
-    (_, before) => (before ? `${before}(.*?)` : '([^\\s,]+(?:, ?[^\\s,]+)*|\\d\\S* \\S{1,3}(?: \\d+ \\S{1,3})*)'));
+    (_, before) => (before ? `${before}(.*?)` : '([^\\s,]+(?:, ?[^\\s,]+)*|\\d+ transactions?|\\d\\S* \\S{1,3}(?: \\d+ \\S{1,3})*)'));
   return { pattern: new RegExp(`^${source}$`), places: english.match(/%\d/g) ?? [], text };
 }
 

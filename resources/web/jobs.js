@@ -11,7 +11,7 @@ import { path } from './routes.js';
 const isOpen = job => ['scheduled', 'running', 'paused'].includes(job.state);
 
 /** @param {Job} job */
-const stateVerdict = ({ state, leftUndone }) => ({
+export const jobVerdict = ({ state, leftUndone }) => ({
   scheduled: verdict('info', t('scheduled')), running: verdict('info', t('running')), paused: verdict('warning', t('paused')),
   done: leftUndone?.length ? verdict('warning', t('partly done')) : verdict('ok', t('done')),
   aborted: verdict('warning', t('aborted')), dropped: verdict('warning', t('dropped')),
@@ -30,10 +30,10 @@ const taskText = task => (task.newMaster ? t('Switchover to %1', task.newMaster)
 
 /** @param {Job} job @returns {Child[]} */
 export const jobPreview = job => [
-  h('p.outcome', t('Baton restarts these servers one at a time.')),
   ...job.tasks.map(task => task.newMaster && notice('warning', t('Writes stop during the switchover to %1.', task.newMaster))),
   ...job.warnings.map(warning => notice('warning', serviceText(warning))),
   job.lacksCandidate && notice('warning', t('While a server restarts, no replica could take over from the master.')),
+  h('p.outcome', t('Baton restarts these servers one at a time.')),
   h('ol', job.tasks.map(task => h('li', taskText(task)))),
 ];
 
@@ -43,14 +43,13 @@ const jobTitle = job => (job.kind === 'switchover' ? t('Switchover %1', job.id) 
 /** @param {string} kind @param {Job} job @returns {Action} */
 const jobAction = (kind, job) => ({ kind, subject: `${job.cluster} · ${jobTitle(job)}`, target: [job.id] });
 
-/** @param {Context} context @param {Job} job */
-function jobCard(context, job) {
-  const isUnderWay = isOpen(job) && job.state !== 'scheduled';
-  const current = isUnderWay && job.tasks.find(task => !task.ended);
-  /** @param {string} kind */
-  const button = kind => actionButton(context, jobAction(kind, job));
-  return h('div.card', [
-    h('div.head', [h('strong', jobTitle(job)), badge(stateVerdict(job))]),
+/** @param {Job} job */
+const isUnderWay = job => isOpen(job) && job.state !== 'scheduled';
+
+/** @param {Job} job @returns {Child[]} */
+export function jobProgress(job) {
+  const current = isUnderWay(job) && job.tasks.find(task => !task.ended);
+  return [
     job.state === 'scheduled' && note(timeText(parseTime(job.at))),
     note(job.stop ? stopText(job) : serviceText(job.status)),
     job.state === 'paused' && job.hookOutput && h('code', job.hookOutput),
@@ -59,8 +58,18 @@ function jobCard(context, job) {
       taskText(task),
       task.ended ? ` · ${t('done')}` : task === current && ` · ${job.state === 'paused' ? t('paused') : phaseText(job)}`,
     ]))),
+  ];
+}
+
+/** @param {Context} context @param {Job} job */
+function jobCard(context, job) {
+  /** @param {string} kind */
+  const button = kind => actionButton(context, jobAction(kind, job));
+  return h('div.card', [
+    h('div.head', [h('strong', jobTitle(job)), badge(jobVerdict(job))]),
+    ...jobProgress(job),
     h('div.row', [
-      isUnderWay && job.kind !== 'switchover' && button(job.state === 'paused' || job.stop ? 'resume-job' : 'pause-job'),
+      isUnderWay(job) && job.kind !== 'switchover' && button(job.state === 'paused' || job.stop ? 'resume-job' : 'pause-job'),
       isOpen(job) && job.stop !== 'abort' && button('abort-job'),
     ]),
   ]);

@@ -35,12 +35,8 @@ const acknowledging = scope => ({
   path: ({ target }, values) => path(`ack-recovery/${scope}`, ...target) + query(values),
 });
 
-/** @param {(target: Action['target']) => Record<string, string>} selection @returns {Operation} */
-const undraining = selection => ({
-  title: t('Undrain'),
-  note: t('Its servers will serve again once they have caught up. No master moves back.'),
-  path: ({ target }) => `undrain${query(selection(target))}`,
-});
+/** @param {string} endpoint @param {(drain: Drain) => Record<string, string>} terms @returns {Operation['path']} */
+const ofDrain = (endpoint, terms) => ({ drain }) => (drain ? endpoint + query({ [drain.kind]: drain.name, ...terms(drain) }) : endpoint);
 
 /**
  * By kind, which is also the endpoint unless there is a `path`.
@@ -89,13 +85,13 @@ const OPERATIONS = {
     path: ({ kind, target }, values) => path(kind, ...target, values.owner, values.reason, values.duration),
   }),
   'end-downtime': () => ({ title: t('End downtime'), note: t('Baton reports the problems of this server again, and its downtime no longer blocks a failover.') }),
-  // The hash of the preview limits allow-unprotected to the clusters that it names.
-  'drain': () => ({
-    title: t('Drain'), preview: 'drain', fields: [reason(), owner()],
-    path: ({ target }) => `drain${query({ 'server': target.join(':'), 'allow-unprotected': '1' })}`,
+  'drain': () => ({ title: t('Drain'), preview: 'drain', fields: [reason(), owner()], path: ({ target }) => `drain${query({ server: target.join(':') })}` }),
+  'repeat-drain': () => ({
+    title: t('Repeat the drain'),
+    preview: 'drain',
+    path: ofDrain('drain', drain => ({ owner: drain.owner, reason: drain.reason, expect: `${drain.expectSeconds}s`, parallel: `${drain.parallel}` })),
   }),
-  'undrain': () => undraining(target => ({ server: target.join(':') })),
-  'end-drain': () => undraining(([kind, name, drainedBy]) => ({ [kind]: String(name), 'drained-by': String(drainedBy) })),
+  'undrain': () => ({ title: t('Undrain'), preview: 'undrain', path: ofDrain('undrain', drain => ({ 'drained-by': drain.owner })) }),
   'begin-maintenance': () => ({
     title: t('Begin maintenance'),
     note: t('This locks the server against other operations for ten minutes.'),
@@ -122,7 +118,7 @@ const OPERATIONS = {
     fields: [reason(), owner(), duration(['0', t('Until it is resumed')])],
     path: ({ kind, target }, values) => path(kind, ...target) + query({ ...values, duration: values.duration.replace(/^0$/, '') }),
   }),
-  'resume-failover': () => ({ title: t('Resume failover'), note: endsBlocker() }),
+  'resume-failover': () => ({ title: t('Resume failover'), note: `${endsBlocker()} ${t('A drain that waits goes on, and can start a switchover at once.')}` }),
   'disable-global-recoveries': () => ({ title: t('Disable all recoveries'), note: t('Baton then replaces no dead master in any cluster.') }),
   'enable-global-recoveries': () => ({ title: t('Enable recoveries'), note: endsBlocker() }),
   'release-failover-brake': () => ({ title: t('Release the brake'), note: endsBlocker() }),
@@ -161,7 +157,7 @@ export function advisedAction({ name, server, cluster: alias, options }, problem
  * The kinds that a server's menu lists.
  * @param {Instance} server @param {Duties} duties @param {Instance} [source]
  */
-export function menuOf(server, { isLocked, isDrained }, source) {
+export function menuOf(server, { isLocked, drain }, source) {
   const threads = [server.ReplicationIOThreadState, server.ReplicationSQLThreadState];
   const asReplica = ['move', 'switchover-to', threads.some(one => one !== THREAD.running) && 'start-replica',
     threads.some(one => one > THREAD.stopped) && 'stop-replica', hasSqlError(server) && 'skip-query',
@@ -173,7 +169,7 @@ export function menuOf(server, { isLocked, isDrained }, source) {
     server.Replicas.length > 0 && 'move-replicas',
     server.ReadOnly ? 'set-writeable' : 'set-read-only',
     server.IsDowntimed ? 'end-downtime' : 'begin-downtime',
-    isDrained ? 'undrain' : 'drain',
+    drain ? 'undrain' : 'drain',
     isLocked ? 'end-maintenance' : 'begin-maintenance',
     'register-candidate',
     'forget',
@@ -183,5 +179,5 @@ export function menuOf(server, { isLocked, isDrained }, source) {
 
 /** @param {Instance} server @param {Cluster} cluster @param {Duties} duties @param {Instance} [source] @returns {Action} */
 export const menuAction = (server, cluster, duties, source) => ({
-  ...serverAction('menu', server.Key, cluster), kinds: menuOf(server, duties, source),
+  ...serverAction('menu', server.Key, cluster), kinds: menuOf(server, duties, source), drain: duties.drain,
 });

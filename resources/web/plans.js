@@ -3,8 +3,9 @@
 // Markup of a plan and its steps: as a preview, while it runs, and in the record.
 import { h } from './dom.js';
 import { address, verdict } from './health.js';
-import { durationText, serviceText, stepText, t } from './i18n.js';
+import { durationText, serviceText, stepText, t, wordingText } from './i18n.js';
 import { badge, note, notice } from './parts.js';
+import { problemNotices } from './problemview.js';
 
 /** @param {string} state of a step or a plan */
 export function stateBadge(state) {
@@ -44,25 +45,32 @@ export function stepCard(step) {
 }
 
 /** @param {Plan} plan @returns {Child[]} */
-export const planNotices = plan => [
+export const lossNotices = plan => [
   plan.knownLoss > 0 && notice('critical', t('Transactions missing on the candidate: %1', plan.knownLoss)),
   plan.unknownLoss && notice('warning', t('Data loss cannot be ruled out: %1', serviceText(plan.unknownLoss))),
-  ...plan.warnings.map(warning => notice('warning', t('Warning: %1', serviceText(warning)))),
 ];
 
+/** @param {Plan} plan @returns {Child[]} */
+export const planWarnings = plan => plan.warnings.map(warning => notice('warning', t('Warning: %1', serviceText(warning))));
+
 /**
- * What the plan leads to, and what it costs.
+ * What the plan costs, the worst first, and then what it does.
  * @param {Plan} plan @returns {Child[]}
  */
 export function planOutcome(plan) {
   const steps = plan.stages.flatMap(stage => stage.steps);
   const final = plan.stages.find(stage => stage.pointOfNoReturn)?.steps[0];
   const outageMs = (plan.outageMicroseconds ?? 0) / 1_000;
+  const { afterwards } = plan;
+  const assurance = [afterwards?.allClear, afterwards?.protection].flatMap(one => (one ? wordingText(one) : [])).join(' ');
   return [
+    Boolean(afterwards?.problems.length) && h('h3', t('Afterwards')),
+    ...afterwards ? problemNotices(afterwards.problems) : lossNotices(plan),
+    ...planWarnings(plan),
     h('p.outcome', serviceText(plan.summary)),
-    outageMs > 0 && notice('warning', t('Writes stop for about %1.', durationText(outageMs))),
+    outageMs > 0 && h('p', t('Writes stop for about %1.', durationText(outageMs))),
+    assurance && h('p.afterwards', t('Afterwards: %1', assurance)),
     final && h('p.final', t('The point of no return is step %1 of %2: %3.', steps.indexOf(final) + 1, steps.length, stepTitle(final))),
-    ...planNotices(plan),
   ];
 }
 

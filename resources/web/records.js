@@ -5,7 +5,7 @@ import { h } from './dom.js';
 import { address, clusterTitle, recoveryVerdict } from './health.js';
 import { serviceText, t, timeText } from './i18n.js';
 import { actionButton, badge, filterField, link, list, note, notice, pending, section, serverLink, table } from './parts.js';
-import { planNotices, stateBadge, stepCard } from './plans.js';
+import { lossNotices, planWarnings, stateBadge, stepCard } from './plans.js';
 import { filterQuery, pageOf, path } from './routes.js';
 
 const PAGE_SIZE = 20; // as the API pages
@@ -29,7 +29,7 @@ function recoveryCard(context, recovery, cluster = recovery.AnalysisEntry.Cluste
   /** @type {Dossier | undefined} */
   const dossier = recovery.IsSuccessful ? context.read(path('v2/recovery', recovery.UID)).value : undefined;
   const hooks = dossier?.steps.filter(step => step.hooks && step.state === 'failed') ?? [];
-  const judged = recoveryVerdict(recovery, hooks.length > 0, dossier?.plan?.knownLoss ?? 0);
+  const judged = recoveryVerdict(recovery, hooks.length > 0, dossier);
   const title = titleOf(recovery, isSwitchover(context, recovery) ? t('Switchover') : undefined);
   const successor = recovery.IsSuccessful && recovery.SuccessorKey?.Hostname ? [' → ', serverLink(recovery.SuccessorKey)] : [];
   return h(`div.card.${judged.level}`, [
@@ -104,7 +104,7 @@ export function recoveryView(context) {
   return [
     heading,
     recoveryCard(context, recovery),
-    h('div', plan ? planNotices(plan) : []),
+    h('div', plan ? [...lossNotices(plan), ...planWarnings(plan)] : []),
     steps.length > 0 && section(t('Steps'), list(context, steps, stepCard)),
     section(t('Log'), list(context, log, line => h('div', [note(timeText(line.AuditAt)), h('code', line.Message)]))),
   ];

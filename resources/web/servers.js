@@ -6,6 +6,7 @@ import { THREAD, address, clusterTitle, isCurrent, isLost, isReplica, serverVerd
 import { durationText, t, timeText } from './i18n.js';
 import { serverAction } from './operations.js';
 import { ROW_LIMIT, actionButton, badge, facts, link, pending, serverLink, showAllButton, table } from './parts.js';
+import { problemNotices } from './problemview.js';
 import { path } from './routes.js';
 
 /** @param {Instance} server */
@@ -41,6 +42,8 @@ function stateTexts(server) {
 export const accessText = server => (server.ReadOnly ? t('read-only') : t('writable'));
 /** @param {Instance} server */
 export const versionText = server => server.Version.replace(/(-MariaDB).*|-log$/, '$1');
+/** @param {Instance[]} servers */
+export const sharedVersion = servers => servers.every(one => versionText(one) === versionText(servers[0])) && versionText(servers[0]);
 /** @param {Instance} server */
 export const lagText = server => isCurrent(server) && isReplica(server) && server.ReplicationLagSeconds.Valid
   && durationText(server.ReplicationLagSeconds.Int64 * 1_000);
@@ -48,11 +51,12 @@ export const lagText = server => isCurrent(server) && isReplica(server) && serve
 /** @param {Context} context @param {Instance[]} servers @param {boolean} fresh @param {ClusterState[]} states */
 export function serverTable(context, servers, fresh, states) {
   const byName = new Map(states.map(state => [state.cluster.ClusterName, state]));
+  const homes = new Map(states.flatMap(state => state.detached.map(({ server }) => [server, state])));
   const rows = servers.slice(0, context.showAll ? Infinity : ROW_LIMIT).map(server => {
-    const state = byName.get(server.ClusterName);
-    const judged = serverVerdict(server, fresh, state?.problems);
+    const state = homes.get(address(server.Key)) ?? byName.get(server.ClusterName);
+    const judged = serverVerdict(server, fresh ? state : undefined);
     const role = isCurrent(server) ? `${roleText(server)} · ${accessText(server)}` : roleText(server);
-    const cells = [badge(judged), state && clusterTitle(state.cluster), role, lagText(server), server.DataCenter, versionText(server)];
+    const cells = [judged.text && badge(judged), state && clusterTitle(state.cluster), role, lagText(server), server.DataCenter, versionText(server)];
     return h(`tr.card.${judged.level}`, [h('td.name', serverLink(server.Key)), ...cells.map(cell => h('td', cell))]);
   });
   const titles = [t('Host'), t('Status'), t('Cluster'), t('Role'), t('Lag'), t('Data centre'), t('Version')];
@@ -72,8 +76,8 @@ function semiSyncText(server) {
   ].filter(Boolean).join(' · ') || t('Off');
 }
 
-/** @param {Context} context @param {Key} key @param {Cluster} cluster */
-export function serverDetails(context, key, cluster) {
+/** @param {Context} context @param {Key} key @param {Cluster} cluster @param {ClusterState} [state] */
+export function serverDetails(context, key, cluster, state) {
   const target = [key.Hostname, key.Port];
   /** @type {Resource<{server: Server | null}>} */
   const explained = context.read(path('v2/explain/instance', ...target));
@@ -81,7 +85,9 @@ export function serverDetails(context, key, cluster) {
   const { instance, observation, marks, details } = explained.value.server;
   const channels = details.channels?.map(one => h('p',
     `${one.name} ← ${address(one.master)} · ${threadText('IO', one.ioThreadState)} · ${threadText('SQL', one.sqlThreadState)}`));
+  const problems = state?.servers?.get(address(key))?.problems.map(place => state.problems[place]) ?? [];
   return h('div.card.details', [
+    h('div', problemNotices(problems)),
     facts([
       [t('Role'), [instance.InstanceAlias, roleText(instance), isCurrent(instance) && accessText(instance)].filter(Boolean).join(' · ')],
       [t('Status'), stateTexts(instance).filter(Boolean).join(' · ')],

@@ -18,11 +18,11 @@ function sortBranches(branches) {
 
 /**
  * The roots of the topology. Every server occurs once, and an old master comes last; a replication loop is cut above a writable member, if it has one.
- * @param {Instance[]} servers @param {Problem[]} [problems] @returns {Branch[]}
+ * @param {Instance[]} servers @param {ClusterState} [state] @returns {Branch[]}
  */
-export function buildTree(servers, problems) {
+export function buildTree(servers, state) {
   /** @type {Branch[]} */
-  const branches = servers.map(server => ({ server, name: address(server.Key), level: serverVerdict(server, true, problems).level, children: [] }));
+  const branches = servers.map(server => ({ server, name: address(server.Key), level: serverVerdict(server, state).level, children: [] }));
   const byName = new Map(branches.map(branch => [branch.name, branch]));
   for (const branch of branches.sort((a, b) => Number(b.server.ReadOnly) - Number(a.server.ReadOnly))) {
     const { server } = branch;

@@ -23,7 +23,7 @@ interface Server {
     gtidCurrentPos?: string; gtidReceived?: string; channels?: { name: string; master: Key; ioThreadState: number; sqlThreadState: number }[];
   };
 }
-interface Cluster { ClusterName: string; ClusterAlias: string; CountInstances: number; MaxLagSeconds?: number }
+interface Cluster { ClusterName: string; ClusterAlias: string; CountInstances: number }
 interface Phrase { code: string; args: string[] }
 interface Wording extends Phrase { text: string; said?: Phrase[] }
 interface AdvisedCommand { name: string; server: string; cluster: string; options: Record<string, string>; line: string }
@@ -31,18 +31,15 @@ interface Problem extends Wording {
   severity: string; servers: string[]; consequences: Wording[]; action: Wording | null; commands: AdvisedCommand[];
   riskyCommand: AdvisedCommand | null; price: Wording | null;
 }
-interface Assessment { cluster: string; state: string; problems: Problem[]; detached: { server: string }[] }
-interface Afterwards { problems: Problem[]; protection: Wording | null }
+type Figures = Record<'writes' | 'protection' | 'lag' | 'nextMaster', Wording & { state: string }>;
+interface ServerState { server: string; state: string; label: Wording | null; problems: number[]; roles: string[] }
+/** An older leader gives neither `figures` nor `servers`. */
+interface Assessment { cluster: string; state: string; problems: Problem[]; detached: { server: string }[]; figures?: Figures; servers?: ServerState[] }
+interface Afterwards { problems: Problem[]; protection: Wording | null; allClear?: Wording | null }
 interface Danger extends Wording { name: string }
 interface Analysis { AnalyzedInstanceKey: Key; ClusterDetails: Cluster; Analysis: string }
 interface Check { rule: string; severity: Level; servers: string[]; consequence: string; remedy: string }
-interface Statement { summary: string[]; lines: { kind: string; text: string }[] }
-interface Readiness {
-  cluster: string; master: Key; statement: Statement;
-  protection: { configured: string; policy: string; state: string; acknowledgers: string[] };
-  /** A summary has none. */
-  checks?: Check[];
-}
+interface Readiness { statement?: { lines: { kind: string; text: string }[] }; checks: Check[] }
 interface Curve { server: string; lagSeconds: (number | null)[] }
 interface Recovery {
   Id: number; UID: string; AnalysisEntry: Analysis; SuccessorKey: Key | null; IsSuccessful: boolean;
@@ -77,31 +74,32 @@ interface Job {
   tasks: { server: string; newMaster: string; ended: string }[]; danger?: Danger | null;
 }
 interface Drain {
-  kind: string; name: string; owner: string; reason: string; state: string; isInForce: boolean; why: Wording | null;
+  id: number; kind: string; name: string; owner: string; reason: string; expectSeconds: number; parallel: number;
+  state: string; isInForce: boolean; why: Wording | null; notes: Wording[]; leftUndone: string;
   clusters: { cluster: string; servers: string[]; why: Wording | null; changes: Wording[]; notes: Wording[] }[];
-  hash: string; danger?: Danger | null;
+  hash?: string; danger?: Danger | null; unprotected?: string[];
 }
 interface Caller { user: string; mayWrite: boolean; node: { failedMembers?: { name: string }[] } }
 interface NodeHealth { Hostname: string; IsActiveNode: boolean; ActiveNode: { Hostname: string } | null; RaftLeader: string }
 
 type Level = 'critical' | 'warning' | 'unknown' | 'info' | 'ok';
 interface Verdict { level: Level; text: string }
-/** `complete`: all sources are loaded and current. */
-interface ClusterState extends Omit<Assessment, 'cluster'>, Verdict {
-  cluster: Cluster; downtimed: Instance[]; readiness: Readiness[]; isGroup: boolean; complete: boolean;
+/** `isFresh`: the assessment is current. `complete`: so are all other sources, and Baton has a leader. */
+interface ClusterState extends Omit<Assessment, 'cluster' | 'servers'>, Verdict {
+  cluster: Cluster; servers?: Map<string, ServerState>; downtimed: Instance[]; isFresh: boolean; complete: boolean;
 }
 /** Without `clusters.value` there are no states; `failed` is any other source that could not be loaded. */
 interface Fleet { clusters: Resource<Cluster[]>; states: ClusterState[]; complete: boolean; failed?: Resource<unknown> }
 interface Route { view: string; args: Record<string, string> }
 /** `kinds` are the entries of a menu; `onto` is the server on which another was dropped, or that it rejoins. */
 interface Action {
-  kind: string; subject: string; target: (string | number)[]; cluster?: Cluster; kinds?: string[]; onto?: string;
+  kind: string; subject: string; target: (string | number)[]; cluster?: Cluster; kinds?: string[]; onto?: string; drain?: Drain;
 }
-interface Duties { acknowledges?: boolean; isReader?: boolean; isLocked: boolean; isDrained: boolean }
+interface Duties { isReader?: boolean; isLocked: boolean; drain?: Drain }
 interface Field { name: string; label: string; value?: string; options?: [string, string][] }
 interface Operation {
   title: string; note?: string; fields?: Field[]; path?: (action: Action, values: Record<string, string>) => string;
-  preview?: 'plan' | 'job' | 'drain'; isDangerous?: boolean; opposite?: string;
+  preview?: 'plan' | 'job' | 'drain' | 'undrain'; isDangerous?: boolean; opposite?: string;
   /** The user picks one of the service's destinations, which are asked for with this query. */
   destinations?: string;
 }

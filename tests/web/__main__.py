@@ -9,7 +9,7 @@ import unittest
 from system import stage
 from system.__main__ import available, conclude, run
 
-from . import operating, overview, scenarios
+from . import operating, overview, scenarios, states
 
 
 def main() -> int:
@@ -19,7 +19,7 @@ def main() -> int:
     parser.add_argument("-k", dest="name", default="")
     options = parser.parse_args(namespace=stage.OPTIONS)
     available(options.flavor)
-    tests = [test for module in (scenarios, operating, overview)
+    tests = [test for module in (scenarios, operating, overview, states)
              for group in unittest.defaultTestLoader.loadTestsFromModule(module) for test in group]
     return conclude(run([test for test in tests if options.name in test.id()], 1))
 

@@ -12,6 +12,7 @@ from selenium.webdriver.chrome.service import Service
 from selenium.webdriver.common.keys import Keys
 
 SCREENSHOTS = pathlib.Path(__file__).resolve().parents[2] / "build/web-screenshots"
+LAYOUT_FAULTS = pathlib.Path(__file__).with_name("layout.js").read_text().replace("export ", "") + "return layoutFaults()"
 FLAGS = ("--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-sync",
          "--disable-component-update", "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--accept-lang=en")
 FOCUSED = """const one = document.querySelector('a:focus, button:focus:not([aria-disabled="true"])');
@@ -91,6 +92,16 @@ class Browser:
     def errors(self) -> list[str]:
         """Exceptions and violations of the Content-Security-Policy since the last call."""
         return [entry["message"] for entry in self.driver.get_log("browser") if entry["source"] != "network"]
+
+    def choose_language(self, language: str) -> None:
+        """Also works while a dialog covers the footer."""
+        self.driver.execute_script("const list = document.getElementById('language'); list.value = arguments[0];"
+                                   "if (list.value !== document.documentElement.lang) list.dispatchEvent(new Event('change'))", language)
+        self.see(f"html[lang={language}] h1")
+
+    def layout_faults(self) -> list[str]:
+        """Text that overlaps, is cut off, or wraps inside a word."""
+        return self.driver.execute_script(LAYOUT_FAULTS)
 
     def screenshot(self, name: str) -> None:
         """Also checks that the page fits the width of the screen."""

@@ -27,24 +27,12 @@ class Operating(scenarios.InBrowser):
         self.page.press(f"Operations on {self.name(server)}")
         self.page.press(entry)
 
-    def carry_out(self, title, name=""):
+    def carry_out(self, title, name="", result="Done"):
         self.page.see("dialog .primary", title)
         self.assertEqual(self.page.texts("dialog label"), [f"Type {name} to confirm."] if name else [])
         self.page.type(name)
         self.page.press(title)
-        self.page.see("dialog .notice", "Done")
-
-    def close(self):
-        self.page.type(Keys.ESCAPE)
-        self.page.gone("dialog")
-
-    def submit(self, *keys):
-        self.page.type(*keys, Keys.ENTER)
-        self.page.gone("dialog")
-
-    def confirm(self, title):
-        self.page.press(title)
-        self.page.gone("dialog")
+        self.page.see("dialog .result", result)
 
 
 class Dragging(Operating, killing.Failover):
@@ -56,7 +44,7 @@ class Dragging(Operating, killing.Failover):
         page.see("dialog .step", f"Point {self.name('n3')} to {self.name('n2')}")
         self.assert_source("n3", "n1")
         page.double_click("dialog .primary")
-        page.see("dialog .notice", "Done")
+        page.see("dialog .result", "Done")
         self.assert_source("n3", "n2")
         self.assertEqual([one["what"] for one in self.baton.get("v2/audit?search=relocate")["acts"]], ["relocate"])
         page.see(".tree li li li", self.name("n3"))
@@ -175,21 +163,21 @@ class DeadMaster(Operating):
     def test_a_paused_cluster_is_recovered_by_hand_and_the_old_master_rejoins(self):
         page = self.page
         self.open("cluster/alias/shop")
-        page.press("Pause failover")
+        self.choose_for_cluster("Pause failover")
         self.submit("audit", Keys.TAB, "ann")
-        page.see(".problem", "paused", "ann", "audit")
+        page.see(".headline", "paused", "ann", "audit")
         self.sb.fault("n1", "kill9")
-        page.see(".card.critical", "Baton does not act", "paused")
-        page.see(".statement", "does not respond")
+        page.see(".headline", "Baton does not act", "paused")
+        page.see(".headline", "does not respond")
         page.screenshot("paused")
         self.choose("n1", "Force failover")
-        self.carry_out("Force failover", "shop")
+        self.carry_out("Force failover", "shop", "Transactions may be lost")
         page.see("dialog .step", "writable", "Done")
         master = self.settled()
         self.close()
         self.sb.fault("n1", "start")
         page.see(".tree .card", self.name("n1"), "Detached")
-        page.see(".problem", "does not replicate yet", "Rejoin")
+        page.see(".headline, .problem", "does not replicate yet", "Rejoin")
         page.screenshot("old-master")
         page.press("Rejoin")
         self.carry_out("Rejoin")
@@ -212,7 +200,7 @@ class DeadMaster(Operating):
         page.see("dialog .warning", "Type shop")
         self.assertEqual(self.baton.recoveries(), [])
         page.type("p", Keys.ENTER)
-        page.see("dialog .notice", "Done")
+        page.see("dialog .result", "Transactions may be lost")
         self.assertIsNot(self.settled(), self.sb.master)
         self.close()
         page.press("Enable recoveries")

@@ -3,13 +3,14 @@
 """What an operator sees at a glance on a laptop, and the problems that a button ends."""
 
 from selenium.webdriver.common.keys import Keys
-from selenium.webdriver.support.select import Select
 from system import servers
 from system.failover import policies
 
 from . import operating
 
 WIDTH, HEIGHT = 1366, 650  # what a browser leaves of a screen of 1366 x 768
+LOOKS = {"zh-CN": ((1366, "dark", 768), (1920, "light", 1080)), "zh-TW": ((1366, "light", 768),),
+         "en": ((1920, "dark", 1080), (1366, "light", 768))}
 
 
 class OnLaptop(operating.Operating):
@@ -20,13 +21,18 @@ class OnLaptop(operating.Operating):
         super().setUp()
         self.page.emulate(WIDTH, "light", HEIGHT)
 
-    def screenshots(self, name):
-        for language, scheme in (("zh-CN", "dark"), ("zh-TW", "light"), ("en", "dark"), ("en", "light")):
-            self.page.emulate(WIDTH, scheme, HEIGHT)
-            Select(self.page.driver.find_element("id", "language")).select_by_value(language)
-            self.page.see(f"html[lang={language}] h1")
-            self.page.driver.execute_script("scrollTo(0, 0)")
-            self.page.screenshot(f"{name}-{language}-{scheme}")
+    def screenshots(self, name, languages=LOOKS):
+        """Fails for text that cannot be read, in any language or size."""
+        faults = []
+        for language in languages:
+            self.page.choose_language(language)
+            for width, scheme, height in LOOKS[language]:
+                self.page.emulate(width, scheme, height)
+                self.page.driver.execute_script("scrollTo(0, 0)")
+                self.page.screenshot(f"{name}-{language}-{width}")
+                faults += [f"{name}, {language}, {width}: {fault}" for fault in self.page.layout_faults()]
+        self.page.emulate(WIDTH, "light", HEIGHT)
+        self.assertEqual(faults, [])
 
     def see_count(self, count):
         self.page.wait(lambda: self.page.driver.title.startswith(f"({count}) ") and self.page.texts("nav .badge") == [str(count)],
@@ -53,7 +59,7 @@ class TwelveServers(OnLaptop):
         self.open("cluster/alias/shop")
         page.wait(lambda: len(page.texts(".tree .card.ok")) == 12, "not all servers are OK")
         page.see(".tree li li li li", self.name("n5"))
-        page.see(".statement", "takes over")
+        page.see(".headline", "takes over")
         boxes = page.boxes(".tree .card")
         self.assertLessEqual(max(box["right"] for box in boxes), page.boxes(".tree")[0]["right"])
         self.assertLessEqual(max(box["bottom"] for box in boxes), HEIGHT)
@@ -62,7 +68,7 @@ class TwelveServers(OnLaptop):
         order, menu = page.texts(".tree a"), f"Operations on {self.name('n8')}"
         page.press(menu)
         self.baton.api(f"stop-replica/{self.key('n12')}")
-        page.see(".tree .card", self.name("n12"), "SQL thread stopped")
+        page.see(".tree .card", self.name("n12"), "Not replicating")
         self.assertEqual(page.texts(".tree a"), order)
         self.assertEqual({box["height"] for box in page.boxes(".tree .card")}, {boxes[0]["height"]})
         self.baton.api(f"relocate/{self.key('n7')}/{self.key('n2')}")
@@ -90,25 +96,24 @@ class Protected(OnLaptop, policies.Managed):
     def configured(self):
         return super().configured() | self.settings
 
-    def test_the_statement_the_lag_and_the_filters(self):
+    def test_the_figures_the_lag_and_the_filters(self):
         page = self.page
         self.open("cluster/alias/shop")
-        page.see(".statement.ok", "The cluster is protected (lossless).")
-        statement = self.baton.get("v2/readiness")[0]["statement"]
-        page.see(".statement", *(line["text"] for line in statement["lines"]))
+        page.see(".headline.ok", "No problems.", "takes over")
+        page.see(".figures", f"On {self.name('n1')}", "Protected (lossless)", "0 s")
         page.see(".tree .master", self.name("n1"), "Master")
         page.see(".tree .card", self.name("n2"), "acknowledges", "reader", self.baton.instance("n2")["DataCenter"])
         self.see_count(0)
         self.screenshots("protected")
         page.press("Switchover")
         page.see("dialog .afterwards", "no new problem", "protected")
-        page.screenshot("outcome")
+        self.screenshots("switchover")
         self.assertLess(page.boxes("dialog .final")[0]["bottom"], page.boxes("dialog .body")[0]["bottom"])
         self.close()
 
         page.press("Clusters")
         self.filter("SHOP")
-        page.see(".clusters", "0 s", *statement["summary"])
+        page.see(".clusters", "0 s", "Protected (lossless)")
         self.filter("x")
         page.see("main", "Nothing found")
         self.baton.api(f"tag/{self.key('n2')}/role/backup")
@@ -146,9 +151,12 @@ class Protected(OnLaptop, policies.Managed):
             session("SET sql_log_bin=0")
             session("INSERT INTO sales.orders VALUES (1)")
         self.sb.master.sql("INSERT INTO sales.orders VALUES (1)")
-        page.see(".problem", "Duplicate entry")
-        page.see(".problem", "writable", "Make read-only")
+        page.see(".headline, .problem", "writable", "Make read-only")
+        page.see(".headline, .problem", "Duplicate entry")
         self.screenshots("broken")
+        self.open(f"cluster/instance/{self.key('n3')}")
+        page.see(".details > :first-child", "Duplicate entry")
+        self.screenshots("details")
         for view, selector in (("Audit", ".audit"), ("Clusters", ".clusters"), ("Problems", ".problem")):
             page.press(view)
             page.see(selector)
@@ -160,9 +168,9 @@ class Protected(OnLaptop, policies.Managed):
         self.close()
         self.open("cluster/alias/shop")
         self.choose("n3", "Skip the transaction")
-        self.carry_out("Skip the transaction", "shop")
+        self.carry_out("Skip the transaction", "shop", "Transactions may be lost")
         self.close()
-        page.see(".problem", f"{replica.address} has skipped a transaction")
+        page.see(".headline", f"{replica.address} has skipped a transaction")
         self.baton.get(f"untag/{replica.host}/{replica.port}/baton-skipped")
         self.see_count(0)
         self.assertEqual((servers.writeable(replica), replica.replica_status().sql), (False, "Yes"))
@@ -172,8 +180,8 @@ class Protected(OnLaptop, policies.Managed):
         page.type("move", Keys.TAB, "ann", Keys.TAB, "30")
         self.confirm("Begin downtime")
         self.assertEqual(self.store("SELECT round(julianday(end_timestamp) - julianday('now')) FROM database_instance_downtime"), [(30,)])
-        page.see(".problem", "would not fail over", "End downtime")
+        page.see(".headline", "would not fail over", "End downtime")
         page.screenshot("blocked")
         page.press("End downtime")
         self.confirm("End downtime")
-        page.see(".statement.ok")
+        page.see(".headline.ok")

@@ -38,22 +38,41 @@ class InBrowser(stage.Scenario):
     def key(self, name):
         return self.baton.address(name).replace(":", "/")
 
-    def begin_downtime(self, reason):
+    def close(self):
+        self.page.type(Keys.ESCAPE)
+        self.page.gone("dialog")
+
+    def submit(self, *keys):
+        self.page.type(*keys, Keys.ENTER)
+        self.page.see("dialog .result", "Done")
+        self.close()
+
+    def confirm(self, title):
+        self.page.press(title)
+        self.page.see("dialog .result", "Done")
+        self.close()
+
+    def choose_for_cluster(self, entry):
+        self.page.press("Cluster operations")
+        self.page.press(entry)
+
+    def begin_downtime(self, reason, result="Done"):
         self.open(f"cluster/instance/{self.key('n2')}")
         self.page.press("Begin downtime")
         self.page.type(reason, Keys.TAB, "ann", Keys.ENTER)
         self.page.see(".tree .card", "In downtime")
         self.page.see(".problem", "ann", reason)
+        self.page.see("dialog [role=alert]", result)
+        self.close()
 
     def end_downtime(self):
         self.page.press("End downtime")
-        self.page.press("End downtime")
+        self.confirm("End downtime")
         self.page.see("main button", "Begin downtime")
 
     def acknowledge(self):
         self.page.press("Acknowledge")
-        self.page.type(HTML, Keys.ENTER)
-        self.page.gone("dialog")
+        self.submit(HTML)
         self.assertEqual(self.baton.recoveries()[0]["AcknowledgedComment"], HTML)
 
 
@@ -71,9 +90,11 @@ class Jobs(InBrowser):
     def test_a_rolling_restart_is_started_resumed_and_aborted(self):
         self.open(f"cluster/instance/{self.key('n1')}")
         self.page.see("h1", "shop")  # the alias arrives after the discovery
-        self.page.press("Rolling restart")
+        self.choose_for_cluster("Rolling restart")
         self.page.see("dialog ol", f"Restart {self.baton.address('n2')}", "Switchover to")
         self.page.type("shop", Keys.ENTER)
+        self.page.see("dialog", "paused", "exit code 1")
+        self.close()
         self.page.see(".card", "Rolling restart 1", "paused", "exit code 1", "Switchover to")
         self.page.screenshot("job")
         self.page.press("Clusters")
@@ -81,24 +102,10 @@ class Jobs(InBrowser):
         self.page.press("Problems")
         for button, audited in (("Resume", "asks to resume"), ("Abort", "asks to abort")):
             self.page.press(button)
-            self.page.press(button)
-            self.page.gone("dialog")
+            self.confirm(button)
             self.assertIn(audited, str(self.baton.get("audit")))
             self.open("cluster/alias/shop")
         self.page.see(".card", "Rolling restart 1", "aborted")
-
-    def test_a_replica_is_drained_and_undrained(self):
-        self.open(f"cluster/instance/{self.key('n1')}")
-        self.page.see("h1", "shop")
-        self.baton.api(f"drain?server={self.baton.address('n2')}&reason=kernel&allow-unprotected=1")
-        self.wait(lambda: self.baton.get("v2/drains")[0]["state"] == "safe", 60, "the drain is not safe")
-        self.page.see(".card", "kernel", "safe to switch off")
-        self.page.see("main", f"{self.baton.address('n3')} takes over")
-        self.page.screenshot("drain")
-        self.page.press("Undrain")
-        self.page.press("Undrain")
-        self.page.gone("dialog")
-        self.wait(lambda: self.baton.get("v2/drains")[0]["state"] == "ended", 60, "the drain has not ended")
 
 
 class Page(InBrowser):
@@ -106,26 +113,28 @@ class Page(InBrowser):
         page, old = self.page, self.baton.address("n1")
         self.open("")
         page.press("shop")
-        page.see(".tree li li .ok", "Lag: 0 s", self.baton.instance("n2")["Version"][:5])
-        page.see(".statement", "takes over")
+        page.see(".tree li li .ok", "0 s")
+        page.see(".title", self.baton.instance("n2")["Version"][:5])
+        page.see(".tree", "takes over")
         page.screenshot("healthy")
         self.baton.api("disable-global-recoveries")
         self.sb.fault("n1", "kill9")
-        page.see(".problem.critical", "The master does not respond")
-        page.see(".problem.critical", "Baton does not act", "disabled", "Enable recoveries")
-        page.see(".statement", "Baton does not replace it")
-        page.see(".tree .card", old, "Unreachable")
+        page.see(".headline.critical", "The master does not respond")
+        page.see(".headline", "Baton does not act", "disabled")
+        page.see("aside", "Other options", "Enable recoveries", "can lose")
+        page.see(".figures", "Failing", "No automatic failover")
+        page.see(".tree .card", old, "Does not respond")
         page.see(".tree .card", "IO thread connecting")
         for language, words in (("zh-CN", "Baton 不采取行动"), ("zh-TW", "Baton 不採取行動"), ("en", "Baton does not act")):
             Select(page.driver.find_element("id", "language")).select_by_value(language)
-            page.see(".problem", words)
+            page.see(".headline", words)
             page.driver.execute_script("scrollTo(0, 0)")
             page.screenshot(f"dead-{language}")
         self.baton.api("enable-global-recoveries")
         recovery = self.baton.wait_recovered("n1")
         page.see(".tree > ul > li > .card", self.settled().address, "Master", "writable")
         page.see("button", "Acknowledge")
-        page.see(".statement", "takes over")
+        page.see(".tree", "takes over")
         page.emulate(1200, "light")
         page.screenshot("recovered")
         page.emulate(scheme="light")
@@ -140,10 +149,10 @@ class Page(InBrowser):
     def test_a_hook_that_fails_after_the_promotion(self):
         self.baton.restart(PostMasterFailoverProcesses=["exit 7"], PostFailoverProcesses=["true"])
         self.open("cluster/alias/shop")
-        self.page.see(".statement", "takes over")
+        self.page.see(".tree", "takes over")
         self.sb.fault("n1", "kill9")
         self.baton.wait_recovered("n1")
-        self.page.see(".card", "Succeeded with problems", "A hook failed (exit code 7)")
+        self.page.see(".card.warning", "DeadMaster", "A hook failed (exit code 7)")
         self.page.screenshot("failed-hook")
         self.page.press("shop · DeadMaster")
         self.page.see(".step", "PostMasterFailoverProcesses", "Failed")
@@ -181,10 +190,7 @@ class Page(InBrowser):
         proxy = self.enterContext(Proxy(self.site))
         self.site, proxy.loses_post_responses = proxy.address, True
         self.baton.api(f"tag/{self.key('n2')}/note/{quote(HTML, safe='')}")
-        self.begin_downtime(HTML)
-        self.page.see("dialog", "may have been made")
-        self.page.screenshot("dialog")
-        self.page.type(Keys.ESCAPE)
+        self.begin_downtime(HTML, "may have been made")
         self.page.see(".details", f"note={HTML}")
         self.page.screenshot("server")
         self.assertEqual(self.page.texts("img"), [])
@@ -204,20 +210,23 @@ class Page(InBrowser):
         servers[-1] |= {"Key": {"Hostname": HTML + "x" * 80, "Port": 3306}, "IsLastCheckValid": False, "ClusterName": "db499:3306"}
         clusters = [{"ClusterName": f"db{n}:3306", "ClusterAlias": f"shard{n}", "CountInstances": 4} for n in range(500)]
         self.baton.api("disable-global-recoveries")
-        troubled = self.baton.get("v2/assessments")[0] | {"cluster": "db499:3306"}
-        proxy.replaced = {"/api/cluster/alias/shop": servers, "/api/v2/assessments?cached=1": [troubled],
-                          "/api/clusters-info?lag=1": clusters + self.baton.get("clusters-info")}
+        assessed = self.baton.get("v2/assessments")[0]
+        down = {"server": f"{HTML}{'x' * 80}:3306", "state": "warning", "label": {"code": "", "args": [], "text": "Does not respond"},
+                "problems": [], "roles": []}
+        assessments = [assessed | {"cluster": "db499:3306"}, assessed | {"servers": [down]}]
+        proxy.replaced = {"/api/cluster/alias/shop": servers, "/api/v2/assessments?cached=1": assessments,
+                          "/api/clusters-info": clusters + self.baton.get("clusters-info")}
         self.open("clusters")
         self.page.see(".clusters tr:first-child", "shard499", "Not ready")
         self.page.screenshot("many-clusters")
         self.open("cluster/alias/shop")
-        self.page.see(".tree li li", HTML, "Unreachable")
+        self.page.see(".tree li li", HTML, "Does not respond")
         self.page.screenshot("many-servers")
         self.page.driver.find_element("css selector", "[data-show-all]").send_keys(Keys.ENTER)
         self.assertEqual((len(self.page.texts(".tree .card")), self.page.texts("img")), (2000, []))
         self.page.driver.execute_script("document.querySelector('a[href*=\"/db7/\"]').focus()")
-        servers[1501]["ReplicationSQLThreadState"] = 0
-        self.page.see(".tree li li", "db1500:", "SQL thread stopped")
+        assessments[1]["servers"].append(down | {"server": "db1500:3306"})
+        self.page.see(".tree li li", "db1500:", "Does not respond")
         self.assertEqual(self.page.texts("a:focus"), ["db7:3306"])
 
 

@@ -7,7 +7,7 @@ import { ServiceError } from '../../../resources/web/api.js';
 import { Change } from '../../../resources/web/change.js';
 import { changeView } from '../../../resources/web/changeview.js';
 import { actionPath, menuOf, serverAction } from '../../../resources/web/operations.js';
-import { cluster, job, key, problem, server, wording } from './fixtures.js';
+import { cluster, drain, job, key, problem, server, wording } from './fixtures.js';
 
 const STEP = { id: 1, kind: 'point-to', target: { host: 'b', port: 3306 }, other: null, hooks: '', why: '' };
 /** @param {string} hash @returns {Plan} */
@@ -35,7 +35,7 @@ async function begin(kind, responses, more) {
 
 test('the plan that was shown is confirmed once, however often the button is pressed', async () => {
   const { change, confirmed, shown } = await begin('relocate', []);
-  assert.match(shown(), /Move b.*no return is step 1 of 1.*It lags.*Point of no return.*point-to b:3306/);
+  assert.match(shown(), /It lags.*Move b.*no return is step 1 of 1.*Point of no return.*point-to b:3306/);
   await Promise.all([change.confirm({}), change.confirm({})]);
   await change.confirm({});
   assert.match(confirmed().join(' '), /^relocate\/b\/3306\?confirm=one&id=\S+$/);
@@ -72,7 +72,7 @@ test('a change that the service calls dangerous says why, and needs the name', a
   const afterwards = { problems: [problem('a', 'failed')], protection: null };
   const danger = { ...wording('Commits will wait.'), name: 'shop' };
   const { change, confirmed, shown } = await begin('relocate', [[/plan=1/, { ...plan('one'), danger, afterwards }]]);
-  assert.match(shown(), /Afterwards.*critical.*a is ill.*Commits will wait.*Type shop/);
+  assert.match(shown(), /Commits will wait.*Afterwards.*critical.*a is ill.*It lags.*Move b.*Type shop/);
   await change.confirm({ name: 'shoe' });
   assert.deepEqual(confirmed(), []);
   await change.confirm({ name: 'shop ' });
@@ -96,32 +96,84 @@ test('a refusal shows its reason, and cannot be confirmed', async () => {
 test('the steps of an earlier run of the same plan are not shown as progress', async () => {
   const runs = [{ uid: 'old', ended: true, plan: plan('one'), steps: [{ ...STEP, state: 'failed' }] }];
   const { change, shown } = await begin('relocate', [[/^v2\/plan/, runs]]);
+  change.enter('running');
   await change.follow();
   assert.doesNotMatch(shown(), /Failed/);
   runs.unshift({ uid: 'new', ended: false, plan: plan('one'), steps: [{ ...STEP, state: 'started' }] });
   await change.follow();
-  assert.match(shown(), /Running/);
+  assert.match(shown(), /badge warning[^[]*\["Running/);
 });
 
 test('every entry of a menu leads to an endpoint', () => {
   const catalogue = readdirSync('model/api').map(file => readFileSync(`model/api/${file}`, 'utf8')).join();
   const servers = [server('b', 'a'), server('b', 'a', { ReplicationIOThreadState: 0, IsDowntimed: true, DowntimeReason: 'lost-in-recovery' }),
     server('a', '', { IsLastCheckValid: false, Replicas: [key('b')] }), server('b', 'a', { ReplicationSQLThreadState: 0, LastSQLError: '1062' })];
-  for (const kind of servers.flatMap((one, index) => menuOf(one, { isLocked: index > 0, isDrained: index > 0 }, servers[0])).filter(one => !one.startsWith('move'))) {
+  for (const kind of servers.flatMap((one, index) => menuOf(one, { isLocked: index > 0, drain: index > 0 ? drain() : undefined }, servers[0])).filter(one => !one.startsWith('move'))) {
     const values = { owner: 'o', reason: 'r', duration: '1h', rule: 'prefer' };
     const [name, ...rest] = actionPath(serverAction(kind, key('b'), cluster('a')), values)?.split('?')[0].split('/') ?? [];
     assert.match(catalogue, new RegExp(`"/api/${name}(/:\\w+){${rest.length}}"`), kind);
   }
 });
 
-test('a drain that ends the protection is confirmed by name, with its reason', async () => {
+test('only the service says that there is no new problem', async () => {
+  for (const allClear of [wording('All clear.'), null]) {
+    const { shown } = await begin('relocate', [[/plan=1/, { ...plan('one'), afterwards: { problems: [], protection: null, allClear } }]]);
+    assert.deepEqual(shown().match(/All clear|no new problem/g), allClear && ['All clear']);
+  }
+});
+
+test('the result of a failover begins with its loss', async () => {
+  const { change, shown } = await begin('recover', [[/plan=1/, { ...plan('one'), knownLoss: 79 }]]);
+  await change.confirm({});
+  assert.match(shown(), /result warning.*Transactions lost: 79/);
+  assert.doesNotMatch(shown(), /Done/);
+});
+
+test('a drain is sent with allow-unprotected only if the user has accepted that', async () => {
+  const terms = { reason: 'a&b', owner: 'ann' };
+  const harmless = await begin('drain', [[/plan=1/, drain({ hash: 'one', danger: null, unprotected: [] })], [/confirm/, drain()]]);
+  await harmless.change.confirm(terms);
+  assert.match(harmless.confirmed()[0], /^drain\?server=b%3A3306&confirm=one&id=[\d-]+&reason=a%26b&owner=ann$/);
+
   const part = { cluster: 'shop', servers: ['b:3306'], why: null, changes: [wording('Switch over.')], notes: [wording('It commits alone.')] };
-  const preview = { hash: 'one', why: null, clusters: [part], danger: { ...wording('Not protected.'), name: 'b:3306' } };
-  const { change, confirmed, shown } = await begin('drain', [[/plan=1/, preview]]);
-  assert.match(shown(), /Switch over.*It commits alone.*Reason.*Not protected/);
-  await change.confirm({ reason: 'a&b', owner: 'ann' });
+  const preview = drain({ hash: 'one', clusters: [part], unprotected: ['shop'], danger: { ...wording('Not protected.'), name: 'b:3306' } });
+  const { change, confirmed, shown } = await begin('drain', [[/plan=1/, preview], [/confirm/, drain()]]);
+  assert.match(shown(), /Not protected.*It commits alone.*Switch over.*Reason.*Accept that shop/);
+  await change.confirm({ ...terms, name: 'b:3306' });
+  await change.confirm({ ...terms, unprotected: 'on' });
   assert.deepEqual(confirmed(), []);
-  await change.confirm({ reason: 'a&b', owner: 'ann', name: 'b:3306' });
-  assert.match(confirmed()[0], /^drain\?server=b%3A3306&allow-unprotected=1&confirm=one&id=.*&reason=a%26b&owner=ann$/);
-  assert.equal(change.phase, 'closed');
+  await change.confirm({ ...terms, name: 'b:3306', unprotected: 'on' });
+  assert.match(confirmed()[0], /&allow-unprotected=1$/);
+});
+
+test('a repeated drain keeps its terms, and is followed until the service is down', async () => {
+  /** @type {[RegExp, unknown]} */
+  const drains = [/^v2\/drains/, []];
+  const { change, confirmed, shown } = await begin('repeat-drain', [[/plan=1/, drain({ hash: 'one', danger: null })], [/confirm/, drain()], drains], { drain: drain() });
+  await change.confirm({});
+  assert.match(confirmed()[0], /^drain\?host=b&owner=ann&reason=kernel&expect=60s&parallel=2&confirm=one/);
+  assert.match(shown(), /It still acknowledges.*draining, not safe/);
+  /** @type {[unknown, RegExp][]} */
+  const rows = [
+    [[drain({ state: 'blocked' })], /blocked, not safe.*Repeat the drain.*Undrain/], [[drain({ id: 2 }), drain({ state: 'safe' })], /"safe to switch off/],
+    [new Error('down'), /^(?!.*safe).*Unknown/],
+  ];
+  for (const [response, text] of rows) {
+    drains[1] = response;
+    await change.follow();
+    assert.match(shown(), text);
+  }
+});
+
+test('an undrain names the other drains of its servers, and what it has left undone', async () => {
+  const { change, confirmed, shown } = await begin('undrain', [
+    [/plan=1/, drain({ notes: [wording('Bob drains it too.')] })], [/confirm/, drain({ state: 'returning', isInForce: false })],
+    [/^v2\/drains/, [drain({ state: 'ended', isInForce: false, leftUndone: 'It is stopped.' })]],
+  ], { drain: drain() });
+  assert.match(shown(), /Bob drains it too.*ends the drain of b by ann(?!.*will serve again)/);
+  await change.confirm({});
+  assert.match(confirmed()[0], /^undrain\?host=b&drained-by=ann&/);
+  assert.match(shown(), /not back in service yet/);
+  await change.follow();
+  assert.match(shown(), /It is stopped.*result warning/);
 });

@@ -27,15 +27,13 @@ export const server = (host, master, changes) => ({
   ReplicationGroupName: '', ReplicationGroupMemberRole: '', ReplicationGroupPrimaryInstanceKey: key(''), ...changes,
 });
 
-/** @param {string} host @param {Partial<Readiness>} [changes] @returns {Readiness} */
-export const readiness = (host, changes) => ({
-  cluster: `${host}:3306`, master: key(host),
-  protection: { configured: 'unmanaged', policy: 'unmanaged', state: 'not-protected', acknowledgers: [] },
-  statement: {
-    summary: ['Not protected.', 'b would take over.'],
-    lines: [{ kind: 'outcome', text: 'b takes over.' }, { kind: 'warning', text: 'semi-sync is off' }],
-  },
-  ...changes,
+/** @param {Check[]} checks @returns {Readiness} */
+export const readiness = (checks = []) => ({ checks, statement: { lines: [{ kind: 'outcome', text: 'b takes over.' }] } });
+
+/** @param {Partial<Drain>} [changes] @returns {Drain} */
+export const drain = changes => ({
+  id: 1, kind: 'host', name: 'b', owner: 'ann', reason: 'kernel', expectSeconds: 60, parallel: 2, state: 'draining', isInForce: true, why: null, notes: [],
+  leftUndone: '', clusters: [{ cluster: 'a', servers: ['b:3306'], why: wording('It still acknowledges.'), changes: [], notes: [] }], ...changes,
 });
 
 /** @param {Partial<Job>} changes @returns {Job} */
@@ -55,5 +53,14 @@ export const problem = (host, severity, changes) => ({
   ...wording(`${host} is ill.`), severity, servers: [`${host}:3306`], consequences: [], action: null, commands: [], riskyCommand: null, price: null, ...changes,
 });
 
+/** @param {string} host @param {Partial<ServerState>} changes @returns {ServerState} */
+export const listed = (host, changes) => ({ server: `${host}:3306`, state: 'ok', label: null, problems: [], roles: [], ...changes });
+
+/** @param {string} text */
+const figure = text => ({ ...wording(text), state: 'ok' });
+
 /** @param {string} host @param {Problem[]} problems @returns {Assessment} */
-export const assessment = (host, ...problems) => ({ cluster: `${host}:3306`, state: problems[0]?.severity ?? 'ok', problems, detached: [] });
+export const assessment = (host, ...problems) => ({
+  cluster: `${host}:3306`, state: problems[0]?.severity ?? 'ok', problems, detached: [], servers: [listed('b', { roles: ['next-master'] })],
+  figures: { writes: figure('On a'), protection: figure('Protected'), lag: figure('7 s'), nextMaster: figure('b is next') },
+});

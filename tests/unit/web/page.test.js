@@ -2,10 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { serverVerdict } from '../../../resources/web/health.js';
 import { layOut } from '../../../resources/web/lag.js';
 import { buildTree } from '../../../resources/web/tree.js';
-import { assessment, cluster, command, problem, readiness, seeded, server } from './fixtures.js';
+import { assessment, cluster, command, drain, listed, problem, readiness, seeded, server, wording } from './fixtures.js';
 import { SOURCES, open } from './service.js';
 
 const GREEN = /"class":"[^"]*\bok"/;
@@ -44,21 +43,41 @@ test('a node that only shares the backend does not vouch for readiness', async (
   assert.match(await open('clusters', { health: { ...SOURCES.health, IsActiveNode: false } }).run(), /Not fully checked.*stored data/);
 });
 
-test('a stale statement is not shown', async () => {
-  const page = open('cluster/a:3306');
-  assert.match(await page.run(), /takes over/);
-  page.sleep();
-  assert.doesNotMatch(page.render(), /takes over/);
+test('with the service down, nothing says who takes over, or that a server is safe to switch off', async () => {
+  const promises = /b takes over|b is next|takes over next|"drained"|"safe to switch off/g;
+  const page = open('cluster/a:3306', {
+    'v2/drains': [drain({ state: 'safe' })], 'v2/assessments': [{ ...assessment('a'), servers: [listed('b', { roles: ['next-master', 'drained'] })] }],
+  });
+  assert.equal(new Set((await page.run()).match(promises)).size, 5);
+  for (const source of Object.keys(page.responses)) page.responses[source] = new Error('down');
+  assert.equal((await page.run()).match(promises), null);
 });
 
-test('a group needs no readiness; that of an inner tree is shown', async () => {
-  assert.match(await open('clusters', { 'v2/readiness': [], 'masters': [server('a', '', { ReplicationGroupName: 'g' })] }).run(), GREEN);
-  const inner = { 'v2/readiness': [readiness('a'), readiness('b', { statement: { summary: ['No automatic failover.'], lines: [] } })], 'instance/b/3306': server('b', 'a') };
-  assert.match(await open('clusters', inner).run(), /No automatic failover/);
+test('the headline is the worst problem with one button, which loses no rows', async () => {
+  const commands = [command('resume'), command('rejoin', { server: 'b:3306' })];
+  const paused = problem('a', 'not-ready', { commands, riskyCommand: command('force-master-failover', { server: 'a:3306' }), price: wording('It loses rows.') });
+  const shown = await open('cluster/a:3306', { 'v2/assessments': [assessment('a', paused, problem('b', 'warning'))] }).run();
+  assert.deepEqual(shown.match(/headline \w+|\w is ill|"(Resume failover|Rejoin|Force failover|figures)"|takes over\./g),
+    ['headline critical', 'a is ill', '"Resume failover"', '"figures"', '"Rejoin"', '"Force failover"', 'b is ill']);
+});
+
+test('the headline of a dead master has the next step of the problem that blocks its failover', async () => {
+  const blocked = problem('a', 'failed', { text: 'It is paused.', commands: [command('resume')] });
+  const shown = await open('cluster/a:3306', { 'v2/assessments': [assessment('a', problem('a', 'failed'), blocked)] }).run();
+  assert.deepEqual(shown.match(/a is ill|It is paused|"Resume failover"|"figures"/g), ['a is ill', 'It is paused', '"Resume failover"', '"figures"']);
+});
+
+test('an older leader gives facts, its own texts and a notice', async () => {
+  const shown = await open('cluster/a:3306', {
+    'v2/assessments': [{ ...assessment('a', problem('b', 'warning')), figures: undefined, servers: undefined }],
+    'cluster/a:3306': [server('a', ''), server('b', 'a', { ReplicationSQLThreadState: 0 })],
+  }).run();
+  assert.match(shown, /older version.*b is ill.*card unknown.*card unknown.*SQL thread stopped/);
+  assert.doesNotMatch(shown, GREEN);
 });
 
 test('a backend that hangs does not hold up the topology', async () => {
-  assert.match(await open('cluster/a:3306', { 'audit-recovery?unacknowledged=true': HANGS }).run(), /Lag: 0 s/);
+  assert.match(await open('cluster/a:3306', { 'audit-recovery?unacknowledged=true': HANGS }).run(), /"0 s"/);
 });
 
 test('the worst cluster is first', async () => {
@@ -75,7 +94,7 @@ test('the results of doctor are folded, and each is shown once', async () => {
   /** @type {Check} */
   const check = { rule: 'sync-binlog', severity: 'warning', servers: ['a:3306'], consequence: 'Loses writes.', remedy: 'SET GLOBAL' };
   const checks = [check, check, { ...check, servers: ['b:3306'], remedy: 'my.cnf' }];
-  const shown = await open('cluster/a:3306', { 'v2/readiness/a:3306': [readiness('a', { checks })] }).run();
+  const shown = await open('cluster/a:3306', { 'v2/readiness/a:3306': [readiness(checks)] }).run();
   assert.deepEqual(shown.match(/"details"|sync-binlog|Loses writes|SET GLOBAL|my.cnf/g), ['"details"', 'sync-binlog', 'Loses writes', 'SET GLOBAL', 'my.cnf']);
 });
 
@@ -88,10 +107,10 @@ test('an old master is shown with its cluster, which is not OK until it has rejo
       { ...assessment('a', problem('old', 'warning', { commands: [command('rejoin', { server: 'old:3306' })] })), detached: [{ server: 'old:3306' }] },
     ],
   };
-  assert.match(await open('cluster/old:3306', after).run(), /old:3306 was replaced by a:3306.*b:3306.*old:3306.*Rejoin/);
+  assert.match(await open('cluster/old:3306', after).run(), /old:3306 was replaced by a:3306.*Rejoin.*b:3306.*old:3306/);
   const list = await open('clusters', after).run();
   assert.deepEqual(list.match(/(?<=cluster\/)\w+/g), ['a']);
-  assert.doesNotMatch(list, GREEN);
+  assert.doesNotMatch(list, /badge ok/);
 });
 
 test('a read-only user gets no control, and stale data disable all', async () => {
@@ -102,48 +121,30 @@ test('a read-only user gets no control, and stale data disable all', async () =>
   assert.doesNotMatch(await page.run(), /"aria-disabled":"false"|data-move/);
 });
 
-test('a server has the severity of its problem, and is never green with a fault', () => {
-  /** @type {[Partial<Instance>, string, Level][]} */
-  const rows = [
-    [{}, '', 'ok'], [{}, 'failed', 'critical'], [{ ReplicationSQLThreadState: 0 }, 'warning', 'warning'], [{ ReplicationIOThreadState: 2 }, '', 'unknown'],
-    [{ Problems: ['replication_lag'] }, '', 'ok'], [{ IsDowntimed: true, IsLastCheckValid: false }, '', 'info'], [{ IsDowntimed: true }, 'failed', 'critical'],
-  ];
-  for (const [changes, severity, level] of rows) {
-    assert.equal(serverVerdict(server('b', 'a', changes), true, [problem(severity ? 'b' : 'a', severity || 'failed')]).level, level);
-  }
+test('a server has the state, the label and the roles that the service gives it, and its details begin with its problem', async () => {
+  const servers = [listed('b', { state: 'failed', label: wording('One of two masters'), problems: [1], roles: ['errant', 'a-later-role'] })];
+  const shown = await open('cluster/instance/b/3306', {
+    'v2/assessments': [{ ...assessment('a', problem('a', 'failed'), problem('b', 'failed')), servers }],
+    'cluster/instance/b/3306': [server('a', ''), server('b', 'a')],
+    'v2/explain/instance/b/3306': { server: { instance: server('b', 'a'), observation: {}, marks: { tags: {} }, details: {} } },
+  }).run();
+  assert.deepEqual(shown.match(/card (ok|critical|details)|One of two masters|errant transactions(?="])|b is ill|"Role"/g),
+    ['card ok', 'card critical', 'One of two masters', 'errant transactions', 'card details', 'b is ill', '"Role"', 'b is ill']);
 });
 
 test('the last known state of an unreachable server is not shown', async () => {
   const servers = [server('b', 'a', { IsLastCheckValid: false, ReadOnly: false })];
-  assert.doesNotMatch(await open('cluster/a:3306', { 'cluster/a:3306': servers }).run(), /"writable"|Lag:/);
+  assert.doesNotMatch(await open('cluster/a:3306', { 'cluster/a:3306': servers }).run(), /"writable"|"0 s"/);
 });
 
-test('the statement is that of the service', async () => {
-  assert.match(await open('clusters').run(), /Not protected. b would take over./);
-  assert.match(await open('cluster/a:3306').run(), /b takes over/);
-  assert.match(await open('clusters', { 'v2/readiness': [readiness('a', { statement: undefined })] }).run(), /Readiness unknown/);
-});
-
-test('the list has the lag and a filter, and as many requests for 500 clusters as for one', async () => {
+test('the list has the figures and a filter, and as many requests for 500 clusters as for one', async () => {
   const names = Array.from({ length: 500 }, (_, index) => `db${index}`);
   const [small, large] = [open('clusters'), open('clusters?s=DB499', {
-    'clusters-info': names.map(name => ({ ...cluster(name), MaxLagSeconds: 7 })), 'v2/readiness': names.map(name => readiness(name)),
+    'clusters-info': names.map(cluster), 'v2/assessments': names.map(name => assessment(name)),
   })];
   await small.run();
   assert.deepEqual((await large.run()).match(/cluster\/\w+|7 s/g), ['cluster/db499', '7 s']);
   assert.deepEqual([...large.poller.entries.keys()], [...small.poller.entries.keys()]);
-});
-
-test('a policy names the acknowledging replicas; without one, semi-sync must be active on both sides', async () => {
-  /** @param {boolean} waits @param {string} policy */
-  async function marked(waits, policy) {
-    const shown = await open('cluster/a:3306', {
-      'cluster/a:3306': [server('a', '', { SemiSyncMasterStatus: waits }), server('b', 'a', { SemiSyncReplicaStatus: true }), server('c', 'a')],
-      'v2/readiness': [readiness('a', { protection: { configured: policy, policy, state: 'protected', acknowledgers: ['c:3306'] } })],
-    }).run();
-    return [...shown.matchAll(/"acknowledges".*?Operations on (\w)/g)].map(found => found[1]).join();
-  }
-  assert.deepEqual(await Promise.all([marked(true, 'lossless'), marked(true, 'unmanaged'), marked(false, 'unmanaged')]), ['c', 'b', '']);
 });
 
 test('cards leave out a domain that all servers have, but no part of an IP address', async () => {
@@ -153,7 +154,8 @@ test('cards leave out a domain that all servers have, but no part of an IP addre
 });
 
 test('health does not change the order of a tree', () => {
-  const [root] = buildTree([server('a', ''), server('db10', 'a', { IsLastCheckValid: false }), server('db9', 'a')], [problem('db10', 'failed')]);
+  const state = /** @type {ClusterState} */ ({ servers: new Map([['db10:3306', listed('db10', { state: 'failed', label: wording('Down') })]]) });
+  const [root] = buildTree([server('a', ''), server('db10', 'a'), server('db9', 'a')], state);
   assert.deepEqual([root.level, ...root.children.map(one => one.name)], ['critical', 'db9:3306', 'db10:3306']);
 });
 
@@ -178,13 +180,14 @@ test('a tree has each server once, below its master, despite loops and orphans',
   assert.deepEqual(buildTree([server('a', 'b', { ReadOnly: false }), server('b', 'a')]).map(root => root.name), ['a:3306']);
 });
 
-test('a cluster shows its drains, and calls only a safe one safe', async () => {
-  const drain = { kind: 'host', name: 'b', owner: 'ann', reason: 'kernel', state: 'draining', isInForce: true, why: null,
-    clusters: [{ cluster: 'a', servers: ['b:3306'], why: { code: 'any', args: [], text: 'It still acknowledges.' } }] };
-  const page = open('cluster/a:3306', { 'v2/drains': [drain] });
-  assert.match(await page.run(), /drained.*Drains.*not safe to switch off.*ann: kernel.*It still acknowledges.*Undrain/);
-  page.responses['v2/drains'] = [{ ...drain, state: 'safe' }];
+test('a cluster shows its drains, calls only a safe one safe, and offers to repeat a blocked one', async () => {
+  const page = open('cluster/a:3306', { 'v2/drains': [drain()] });
+  assert.match(await page.run(), /Drains.*not safe to switch off.*ann: kernel.*It still acknowledges.*Undrain/);
+  assert.doesNotMatch(page.render(), /Repeat the drain/);
+  page.responses['v2/drains'] = [drain({ state: 'blocked' })];
+  assert.match(await page.run(), /Repeat the drain.*Undrain/);
+  page.responses['v2/drains'] = [drain({ state: 'safe' })];
   assert.match(await page.run(), /"safe to switch off/);
-  page.responses['v2/drains'] = [{ ...drain, state: 'ended', isInForce: false }];
-  assert.doesNotMatch(await page.run(), /Drains|drained/);
+  page.responses['v2/drains'] = [drain({ state: 'ended', isInForce: false })];
+  assert.doesNotMatch(await page.run(), /Drains/);
 });

@@ -41,8 +41,15 @@ test('a failover that has lost transactions is not called a success', async () =
     UID: 'u', IsSuccessful: true, Acknowledged: true, RecoveryStartTimestamp: '', RecoveryEndTimestamp: 'now', LostReplicas: [],
     AnalysisEntry: { ClusterDetails: cluster('a'), AnalyzedInstanceKey: server('a', '').Key },
   };
-  const shown = await open('audit-recovery', { 'audit-recovery': [recovery], 'v2/recovery/u': { steps: [], plan: { knownLoss: 32 } } }).run();
-  assert.deepEqual(shown.match(/Succeeded|Transactions lost: 32/g), ['Transactions lost: 32']);
+  /** @type {[unknown, string][]} */
+  const rows = [
+    [{ steps: [], plan: { knownLoss: 32 } }, 'Transactions lost: 32'], [{ steps: [], plan: { knownLoss: 0, unknownLoss: 'no proof' } }, 'may be lost'],
+    [new Error('down'), 'Not fully checked'], [{ steps: [], plan: { knownLoss: 0, unknownLoss: '' } }, 'Succeeded'],
+  ];
+  for (const [dossier, text] of rows) {
+    const shown = await open('audit-recovery', { 'audit-recovery': [recovery], 'v2/recovery/u': dossier }).run();
+    assert.deepEqual(shown.match(/Succeeded|Transactions lost: 32|may be lost|Not fully checked/g), [text]);
+  }
 });
 
 test('a downtime is not counted, and stale data never count as no problem', async () => {

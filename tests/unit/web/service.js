@@ -8,7 +8,7 @@ import { assessment, cluster, readiness, server } from './fixtures.js';
 
 export const SOURCES = {
   'health': { Hostname: 'node', IsActiveNode: true, ActiveNode: { Hostname: 'node' }, RaftLeader: '' },
-  'clusters-info': [cluster('a')], 'downtimed': [], 'v2/assessments': [assessment('a')], 'v2/readiness': [readiness('a')],
+  'clusters-info': [cluster('a')], 'downtimed': [], 'v2/assessments': [assessment('a')],
 };
 
 /**
@@ -17,10 +17,12 @@ export const SOURCES = {
  */
 export function open(path, changes) {
   /** @type {Record<string, unknown>} */
-  const responses = { ...SOURCES, 'v2/caller': { mayWrite: true, node: {} }, 'cluster/a:3306': [server('a', ''), server('b', 'a')], ...changes };
+  const responses = {
+    ...SOURCES, 'v2/caller': { mayWrite: true, node: {} }, 'cluster/a:3306': [server('a', ''), server('b', 'a')], 'v2/readiness/a:3306': [readiness()], ...changes,
+  };
   let now = 1_000_000;
   const poller = new Poller(async whole => {
-    const asked = whole.replace(/\?(summary|lag|cached)=1/, '');
+    const asked = whole.replace('?cached=1', '');
     if (responses[asked] instanceof Error) throw responses[asked];
     return { value: await responses[asked] ?? [], size: 0 };
   }, () => {}, () => now);

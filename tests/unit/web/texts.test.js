@@ -70,6 +70,8 @@ test('every phrase, structure warning and sentence of the service is translated'
     }
     const why = 'the durability policy lossless allows no failover without proof that nothing is lost: a:1 commits alone, because no replica could acknowledge';
     assert.doesNotMatch(wordingText({ code: 'recovery-blocked', args: [why], text: why }), /[a-z] [a-z]/);
+    const cause = 'it has 1 transaction that b:1 lacks: 0-1-23';
+    assert.doesNotMatch(wordingText({ code: 'old-master-cannot-rejoin', args: ['a:1', cause], text: cause }), /[a-z]{2}/);
     const unknown = 'The moon is in the way; so is\nthe sun. Wait.';
     assert.equal(phraseText([{ code: 'later', args: [] }], unknown), unknown);
   }
