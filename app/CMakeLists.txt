@@ -8,13 +8,13 @@ baton_add_library(baton_console
     api/apiclient.cpp
     commandline.cpp console.cpp
     demo/demochanges.cpp demo/demofeed.cpp demo/demofleet.cpp demo/demoinsight.cpp demo/demomarks.cpp demo/demomessages.cpp demo/demomoves.cpp demo/demoreadiness.cpp demo/demoscenes.cpp
-    demo/demoscript.cpp demo/demoservice.cpp
+    demo/demodrains.cpp demo/demoscript.cpp demo/demoservice.cpp
     desktop/keyring.cpp
     draw/overview.cpp draw/sheet.cpp
     feed/address.cpp feed/feed.h feed/feedclient.cpp feed/trust.cpp
     layout/edges.cpp layout/plannedtree.cpp layout/treelayout.cpp
     models/alarms.cpp models/clustersmodel.cpp models/edgesmodel.cpp models/factroles.cpp models/findingsmodel.cpp models/foreignchange.cpp
-    models/latesttakeover.cpp models/polledmodel.cpp models/problemsmodel.cpp models/returnedmaster.cpp models/servicelists.cpp models/timetravel.cpp
+    models/latesttakeover.cpp models/polledmodel.cpp models/problemsmodel.cpp models/servicelists.cpp models/timetravel.cpp
     models/recoveriesmodel.cpp models/searchmodel.cpp models/serverdetails.cpp models/shownservers.cpp models/storemodel.cpp
     models/topologymodel.cpp
     session/destinations.cpp session/discovery.cpp session/downloads.cpp session/downtiming.cpp session/drawingfiles.cpp

@@ -4,8 +4,8 @@
 # The QML module Baton.Ui: tokens, controls, components, pages. Linked into baton-console and the QML tests; loaded by
 # URL from qrc:/qt/qml/Baton/Ui/Main.qml (Qt 6.4 has no loadFromModule).
 set(CMAKE_AUTOMOC ON)
-set(singletons texts/Acts.qml texts/Findings.qml texts/Format.qml theme/Icons.qml theme/Navigation.qml texts/Phrases.qml texts/Plans.qml
-  texts/Jobs.qml texts/Statements.qml components/shell/ServiceState.qml texts/StateSentence.qml theme/Theme.qml texts/Words.qml)
+set(singletons texts/Acts.qml texts/Changes.qml texts/Findings.qml texts/Format.qml theme/Icons.qml theme/Navigation.qml texts/Phrases.qml texts/Plans.qml
+  texts/Jobs.qml texts/Statements.qml components/shell/ServiceState.qml theme/Theme.qml texts/Words.qml)
 set(files
   Main.qml Workbench.qml
   theme/Tokens.qml
@@ -30,16 +30,18 @@ set(files
   components/inspector/ServerActions.qml components/topology/ServerCard.qml components/topology/ServerChip.qml components/dialogs/ServerDialog.qml components/topology/ServerMarks.qml components/inspector/ServerMarksList.qml
   components/topology/ServerMenu.qml components/topology/ServerNode.qml components/topology/ServerPicking.qml
   components/inspector/SilencedPart.qml components/dialogs/SpanChoice.qml components/dialogs/Suggestions.qml components/dialogs/TagsDialog.qml components/cluster/Unrecovered.qml
-  components/inspector/StatusBlock.qml components/topology/TakeoverBanner.qml components/shell/ThemeButton.qml components/cluster/UnreadyClusters.qml components/inspector/WitnessPart.qml components/inspector/WitnessRow.qml
+  components/inspector/StatusBlock.qml components/topology/TakeoverBanner.qml components/shell/ThemeButton.qml components/inspector/WitnessPart.qml components/inspector/WitnessRow.qml
   components/inspector/ActButton.qml components/inspector/ActRow.qml components/inspector/AliasField.qml components/shell/Commands.qml components/inspector/CurvesPart.qml
   components/shell/DemoGuide.qml components/topology/ForeignBanner.qml components/inspector/Plot.qml components/dialogs/PurgeDialog.qml components/shell/ReadingNote.qml
-  components/topology/ReturnedBanner.qml components/shell/SavedNote.qml components/dialogs/SessionsDialog.qml components/topology/ViewButton.qml
+  components/shell/SavedNote.qml components/dialogs/SessionsDialog.qml components/topology/ViewButton.qml
+  components/cluster/ClusterFigures.qml components/cluster/ClusterHeadline.qml components/inspector/ServerProblems.qml controls/Callout.qml
+  components/plan/Consequences.qml components/plan/DrainChange.qml components/plan/DrainDetails.qml components/plan/DrainRow.qml components/plan/PlanDetails.qml
   components/plan/LossRow.qml components/plan/PlanTrial.qml
   components/shell/Notices.qml components/inspector/JobsPart.qml components/inspector/PoolsPart.qml components/shell/WindowButton.qml
-  components/dialogs/DrainDialog.qml components/inspector/DrainsPart.qml
+  components/inspector/DrainsPart.qml
   components/dialogs/AbortDialog.qml components/dialogs/BrakeDialog.qml components/dialogs/JobDialog.qml components/dialogs/PauseDialog.qml
-  components/cluster/AdviceButton.qml components/cluster/NextStep.qml components/shell/VerdictBanner.qml components/plan/PlanAfterwards.qml
-  controls/BannerRow.qml components/shell/Banners.qml components/cluster/ClusterStatement.qml components/cluster/StatementLine.qml
+  components/cluster/AdviceButton.qml components/cluster/NextStep.qml components/shell/VerdictBanner.qml
+  controls/BannerRow.qml components/shell/Banners.qml components/cluster/ClusterStatement.qml
   components/inspector/JobButtons.qml components/inspector/JobDetails.qml
   pages/AuditPage.qml pages/JobsPage.qml pages/NodesPage.qml pages/ProblemsPage.qml pages/TimeTravelView.qml
   pages/ClusterInspector.qml pages/ClustersPage.qml pages/ConnectPage.qml pages/FleetInspector.qml

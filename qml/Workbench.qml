@@ -11,6 +11,8 @@ FocusScope {
 
     readonly property alias canvas: topology.canvas
     readonly property alias change: plan
+    readonly property alias drain: draining
+    readonly property alias commands: actions
     readonly property alias banners: notices
 
     function search() { strip.search() }
@@ -26,7 +28,8 @@ FocusScope {
             otherPage.forceActiveFocus()
     }
 
-    PlannedChange { id: plan }
+    PlannedChange { id: plan; onChanged: if (open) draining.close() }
+    DrainChange { id: draining }
     ClusterLoader { subject: Navigation.cluster; active: Session.state === SessionState.Live }
     Commands { id: actions; canvas: topology.canvas; change: plan }
     Rectangle { anchors.fill: parent; color: Theme.color.window }
@@ -66,14 +69,13 @@ FocusScope {
             Item {
                 Layout.fillHeight: true
                 Layout.preferredWidth: Math.max(280, Math.min(360, bench.width / 4.5))
-                visible: plan.open || !(["problems", "audit", "nodes", "jobs"].includes(Navigation.page) || Navigation.page === "topology" && Navigation.travels)
+                visible: plan.open || draining.open || !(["problems", "audit", "nodes", "jobs"].includes(Navigation.page) || Navigation.page === "topology" && Navigation.travels)
                 Inspector { objectName: "inspector"; anchors.fill: parent; visible: !sheet.visible }
-                PlanSheet { id: sheet; anchors.fill: parent; change: plan; onClosed: bench.focusPage() }
+                PlanSheet { id: sheet; anchors.fill: parent; change: plan; drain: draining; onClosed: bench.focusPage() }
             }
         }
     }
     DowntimeDialog {}
-    DrainDialog {}
     PromotionDialog {}
     TagsDialog {}
     MaintenanceDialog {}
@@ -89,9 +91,18 @@ FocusScope {
     PauseDialog {}
     BrakeDialog {}
     Connections {
+        target: Session
+        function onAddressChanged() { draining.close() }
+    }
+    Connections {
         target: Navigation
         function onPageChanged() { bench.focusPage() }
         function onTravelsChanged() { bench.focusPage() }
+        function onDrainAsked(verb, kind, name, owner) {
+            plan.close()
+            if (!plan.open) // one that runs stays
+                draining.begin(verb, kind, name, owner)
+        }
         function onPlanAsked(key, verb, value) {
             if (verb === "force-master-takeover")
                 plan.previewTakeoverBy(key)

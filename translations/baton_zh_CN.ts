@@ -90,6 +90,57 @@
         </message>
     </context>
     <context>
+        <name>AdviceButton</name>
+        <message>
+            <source>Abort the job</source>
+            <translation>中止任务</translation>
+        </message>
+        <message>
+            <source>Reattach</source>
+            <translation>重新连接复制源</translation>
+        </message>
+        <message>
+            <source>Start replication</source>
+            <translation>启动复制</translation>
+        </message>
+        <message>
+            <source>Resume the job</source>
+            <translation>继续任务</translation>
+        </message>
+        <message>
+            <source>Resume failover</source>
+            <translation>恢复故障切换</translation>
+        </message>
+        <message>
+            <source>Release the brake</source>
+            <translation>解除熔断</translation>
+        </message>
+        <message>
+            <source>Fail over and accept the loss</source>
+            <translation>故障切换并接受数据丢失</translation>
+        </message>
+        <message>
+            <source>Fail over</source>
+            <translation>故障切换</translation>
+        </message>
+        <message>
+            <source>End maintenance</source>
+            <translation>结束维护锁定</translation>
+        </message>
+        <message>
+            <source>End downtime</source>
+            <translation>结束维护窗口</translation>
+        </message>
+        <message>
+            <source>Enable failover</source>
+            <translation>启用故障切换</translation>
+        </message>
+        <message>
+            <source>Acknowledge</source>
+            <translation>确认</translation>
+        </message>
+    </context>
+    <context>
         <name>AliasField</name>
         <message>
             <source>Change the alias</source>
@@ -246,10 +297,6 @@
             <translation>解除…</translation>
         </message>
         <message>
-            <source>A switchover is running. Writes pause until the new master is ready; do not make a server writable.</source>
-            <translation>正在进行计划内切换。新主库就绪前写入会暂停；请勿将任何服务器设为可写。</translation>
-        </message>
-        <message>
             <source>Close</source>
             <translation>关闭</translation>
         </message>
@@ -260,18 +307,6 @@
         <message>
             <source>Enable…</source>
             <translation>开启…</translation>
-        </message>
-        <message>
-            <source>Automatic failover is paused (%1: %2).</source>
-            <translation>自动切换已暂停（%1：%2）。</translation>
-        </message>
-        <message>
-            <source>Ends %1.</source>
-            <translation>%1 结束。</translation>
-        </message>
-        <message>
-            <source>Resume…</source>
-            <translation>恢复…</translation>
         </message>
         <message>
             <source>Paused jobs: %1</source>
@@ -285,14 +320,6 @@
             <source>Raft nodes that are down or unhealthy: %1</source>
             <translation>已停止或状态异常的 raft 节点：%1</translation>
         </message>
-        <message>
-            <source>Fail over now…</source>
-            <translation>立即切换…</translation>
-        </message>
-        <message>
-            <source>Fail over to %1 now…</source>
-            <translation>立即切换到 %1…</translation>
-        </message>
         <message numerus="yes">
             <source>%n cluster(s)</source>
             <translation>
@@ -304,6 +331,10 @@
             <translation>
                 <numerusform>%n 台服务器</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>This service is too old to assess its clusters, so the console shows only facts and analysis results. Upgrade the service.</source>
+            <translation>此服务版本过旧，不会评估集群，因此控制台只显示事实和诊断结果。请升级服务。</translation>
         </message>
     </context>
     <context>
@@ -448,6 +479,49 @@
         </message>
     </context>
     <context>
+        <name>Changes</name>
+        <message>
+            <source>Blocked: %1</source>
+            <translation>已阻止：%1</translation>
+        </message>
+        <message>
+            <source>host %1</source>
+            <translation>主机 %1</translation>
+        </message>
+        <message>
+            <source>data centre %1</source>
+            <translation>数据中心 %1</translation>
+        </message>
+        <message>
+            <source>Safe to switch off</source>
+            <translation>可以安全关闭</translation>
+        </message>
+        <message>
+            <source>Draining: not safe to switch off yet</source>
+            <translation>正在排空：尚不能安全关闭</translation>
+        </message>
+        <message>
+            <source>Blocked: not safe to switch off</source>
+            <translation>已阻止：不能安全关闭</translation>
+        </message>
+        <message>
+            <source>Blocked: not back in service</source>
+            <translation>已阻止：尚未恢复服务</translation>
+        </message>
+        <message>
+            <source>Returning to service</source>
+            <translation>正在恢复服务</translation>
+        </message>
+        <message>
+            <source>Undrained, but not back in service</source>
+            <translation>已取消排空，但尚未恢复服务</translation>
+        </message>
+        <message>
+            <source>Back in service</source>
+            <translation>已恢复服务</translation>
+        </message>
+    </context>
+    <context>
         <name>CheckupPart</name>
         <message>
             <source>Critical</source>
@@ -520,6 +594,48 @@
         </message>
     </context>
     <context>
+        <name>ClusterFigures</name>
+        <message>
+            <source>Writes</source>
+            <translation>写入</translation>
+        </message>
+        <message>
+            <source>Protection</source>
+            <translation>保护</translation>
+        </message>
+        <message>
+            <source>Max lag</source>
+            <translation>最大延迟</translation>
+        </message>
+        <message>
+            <source>Next master</source>
+            <translation>下一个主库</translation>
+        </message>
+    </context>
+    <context>
+        <name>ClusterHeadline</name>
+        <message>
+            <source>The present state is unknown.</source>
+            <translation>当前状态未知。</translation>
+        </message>
+        <message>
+            <source>The cluster is healthy.</source>
+            <translation>集群状态正常。</translation>
+        </message>
+        <message>
+            <source>A switchover is running. Writes pause until the new master is ready; do not make a server writable.</source>
+            <translation>正在进行计划内切换。新主库就绪前写入会暂停；请勿将任何服务器设为可写。</translation>
+        </message>
+        <message>
+            <source>The service has not assessed this cluster.</source>
+            <translation>服务尚未评估此集群。</translation>
+        </message>
+        <message>
+            <source>Show %1</source>
+            <translation>查看 %1</translation>
+        </message>
+    </context>
+    <context>
         <name>ClusterInspector</name>
         <message>
             <source>Switchover…</source>
@@ -542,10 +658,6 @@
             <translation>域名</translation>
         </message>
         <message>
-            <source>Servers</source>
-            <translation>服务器</translation>
-        </message>
-        <message>
             <source>Master</source>
             <translation>主库</translation>
         </message>
@@ -556,14 +668,6 @@
         <message>
             <source>Problems</source>
             <translation>问题</translation>
-        </message>
-        <message>
-            <source>No problems.</source>
-            <translation>没有问题。</translation>
-        </message>
-        <message>
-            <source>Recoveries</source>
-            <translation>切换记录</translation>
         </message>
         <message>
             <source>Rolling restart…</source>
@@ -592,6 +696,14 @@
         <message>
             <source>Response time</source>
             <translation>响应时间</translation>
+        </message>
+        <message>
+            <source>What to do</source>
+            <translation>如何处理</translation>
+        </message>
+        <message>
+            <source>Other problems</source>
+            <translation>其他问题</translation>
         </message>
     </context>
     <context>
@@ -785,6 +897,18 @@
             <source>The failover brake is not engaged.</source>
             <translation>故障切换未熔断。</translation>
         </message>
+        <message>
+            <source>Undrain…</source>
+            <translation>取消排空…</translation>
+        </message>
+        <message>
+            <source>Not available in the demo.</source>
+            <translation>演示环境不支持此操作。</translation>
+        </message>
+        <message>
+            <source>The server is not drained.</source>
+            <translation>此服务器未被排空。</translation>
+        </message>
     </context>
     <context>
         <name>ConnectPage</name>
@@ -965,40 +1089,83 @@
             <source>The cluster now</source>
             <translation>集群现状</translation>
         </message>
+        <message>
+            <source>End the downtime of %1?</source>
+            <translation>结束 %1 的维护窗口？</translation>
+        </message>
+        <message>
+            <source>Baton reports its problems again. If no other blocker is left, a master that is down now is replaced at once.</source>
+            <translation>Baton 会重新报告它的问题。如果没有其他阻止原因，当前已宕机的主库会立即被替换。</translation>
+        </message>
     </context>
     <context>
-        <name>DrainDialog</name>
+        <name>DrainDetails</name>
         <message>
-            <source>Drain %1</source>
-            <translation>排空 %1</translation>
+            <source>done</source>
+            <translation>已完成</translation>
         </message>
         <message>
-            <source>Baton moves its clients and replicas away, and then says whether it is safe to switch off. It keeps replicating.</source>
-            <translation>Baton 会移走它的客户端和从库，然后说明能否安全关闭。它会继续复制。</translation>
-        </message>
-        <message>
-            <source>Owner</source>
-            <translation>负责人</translation>
-        </message>
-        <message>
-            <source>Reason</source>
-            <translation>原因</translation>
-        </message>
-        <message>
-            <source>Plan</source>
-            <translation>方案</translation>
+            <source>Blocked</source>
+            <translation>已阻止</translation>
         </message>
         <message>
             <source>Nothing moves.</source>
             <translation>无需移动。</translation>
         </message>
         <message>
-            <source>Undrain</source>
-            <translation>取消排空</translation>
+            <source>Planning…</source>
+            <translation>服务正在制定方案…</translation>
         </message>
         <message>
-            <source>Drain</source>
-            <translation>排空</translation>
+            <source>Running</source>
+            <translation>正在执行</translation>
+        </message>
+        <message>
+            <source>Refused. Nothing was changed.</source>
+            <translation>已拒绝，未做任何更改。</translation>
+        </message>
+        <message>
+            <source>The service does not report this drain now. Do not switch anything off.</source>
+            <translation>服务目前未报告此次排空。请勿关闭任何服务器。</translation>
+        </message>
+        <message>
+            <source>Try again</source>
+            <translation>重试</translation>
+        </message>
+        <message>
+            <source>Baton moves its clients and replicas away, and then says whether it is safe to switch off. It keeps replicating.</source>
+            <translation>Baton 会移走它的客户端和从库，然后说明能否安全关闭。它会继续复制。</translation>
+        </message>
+        <message>
+            <source>Baton puts it back into service once it has caught up. Masters and replicas that were moved stay where they are.</source>
+            <translation>追平后，Baton 会让它恢复服务。已移动的主库和从库保持原位。</translation>
+        </message>
+        <message>
+            <source>Steps</source>
+            <translation>步骤</translation>
+        </message>
+        <message>
+            <source>Cluster %1</source>
+            <translation>集群 %1</translation>
+        </message>
+        <message>
+            <source>Reason</source>
+            <translation>原因</translation>
+        </message>
+        <message>
+            <source>kernel upgrade</source>
+            <translation>内核升级</translation>
+        </message>
+    </context>
+    <context>
+        <name>DrainRow</name>
+        <message>
+            <source>Drain again…</source>
+            <translation>重新排空…</translation>
+        </message>
+        <message>
+            <source>Undrain…</source>
+            <translation>取消排空…</translation>
         </message>
     </context>
     <context>
@@ -1006,18 +1173,6 @@
         <message>
             <source>Drains</source>
             <translation>排空</translation>
-        </message>
-        <message>
-            <source>not back in service yet</source>
-            <translation>尚未恢复服务</translation>
-        </message>
-        <message>
-            <source>safe to switch off</source>
-            <translation>可以安全关闭</translation>
-        </message>
-        <message>
-            <source>not safe to switch off</source>
-            <translation>不能安全关闭</translation>
         </message>
     </context>
     <context>
@@ -1172,6 +1327,10 @@
             <source>Failure confirmed</source>
             <translation>故障确认时间</translation>
         </message>
+        <message>
+            <source>Evidence</source>
+            <translation>证据</translation>
+        </message>
     </context>
     <context>
         <name>FindingRow</name>
@@ -1186,10 +1345,6 @@
         <message>
             <source>in downtime</source>
             <translation>处于维护窗口</translation>
-        </message>
-        <message>
-            <source>read-only</source>
-            <translation>只读</translation>
         </message>
         <message>
             <source>lost in a failover: rejoin, rebuild or forget it</source>
@@ -1288,10 +1443,6 @@
         <message>
             <source>No problems.</source>
             <translation>没有问题。</translation>
-        </message>
-        <message>
-            <source>Recoveries</source>
-            <translation>切换记录</translation>
         </message>
         <message>
             <source>Select a cluster or a server to see its details.</source>
@@ -1774,6 +1925,14 @@
             <source>Begin maintenance</source>
             <translation>开始维护锁定</translation>
         </message>
+        <message>
+            <source>End the maintenance of %1?</source>
+            <translation>结束 %1 的维护锁定？</translation>
+        </message>
+        <message>
+            <source>Others can change the server again. If no other blocker is left, a master that is down now is replaced at once.</source>
+            <translation>其他人可以再次更改此服务器。如果没有其他阻止原因，当前已宕机的主库会立即被替换。</translation>
+        </message>
     </context>
     <context>
         <name>MoveLayer</name>
@@ -1816,6 +1975,13 @@
         <message>
             <source>only the server</source>
             <translation>仅移动该服务器</translation>
+        </message>
+    </context>
+    <context>
+        <name>NextStep</name>
+        <message>
+            <source>Next: %1</source>
+            <translation>下一步：%1</translation>
         </message>
     </context>
     <context>
@@ -1961,12 +2127,16 @@
             <translation>暂停</translation>
         </message>
         <message>
-            <source>Resuming removes only the pause. If no other blocker is left, a master that is down now is replaced at once.</source>
-            <translation>此操作只解除暂停。若没有其他阻止原因，当前已宕机的主库会立即被替换。</translation>
-        </message>
-        <message>
             <source>The cluster now</source>
             <translation>集群现状</translation>
+        </message>
+        <message>
+            <source>If no other blocker is left, a master that is down now is replaced at once. A drain that waits for this pause goes on, which can start a switchover.</source>
+            <translation>如果没有其他阻止原因，当前已宕机的主库会立即被替换。等待此暂停的排空会继续，这可能开始一次计划内切换。</translation>
+        </message>
+        <message>
+            <source>A drain is waiting. These changes begin when you resume:</source>
+            <translation>有排空正在等待。恢复后将开始以下变更：</translation>
         </message>
     </context>
     <context>
@@ -2368,6 +2538,25 @@
         </message>
     </context>
     <context>
+        <name>PlanDetails</name>
+        <message>
+            <source>This undoes: %1</source>
+            <translation>将撤销：%1</translation>
+        </message>
+        <message>
+            <source>Steps</source>
+            <translation>步骤</translation>
+        </message>
+        <message>
+            <source>Command line</source>
+            <translation>对应的命令</translation>
+        </message>
+        <message>
+            <source>Copy the command</source>
+            <translation>复制命令</translation>
+        </message>
+    </context>
+    <context>
         <name>PlanFooter</name>
         <message>
             <source>Writes will stop. Type the cluster's name to continue: %1</source>
@@ -2404,6 +2593,22 @@
         <message>
             <source>This deletes data permanently. Type the server's name to continue: %1</source>
             <translation>这会永久删除数据。输入服务器名称以继续：%1</translation>
+        </message>
+        <message>
+            <source>Allow the loss of protection, or of the last candidate, in: %1</source>
+            <translation>允许以下集群失去保护或最后一个候选主库：%1</translation>
+        </message>
+        <message>
+            <source>Type %1 to confirm.</source>
+            <translation>输入 %1 以确认。</translation>
+        </message>
+        <message>
+            <source>Drain</source>
+            <translation>排空</translation>
+        </message>
+        <message>
+            <source>Undrain</source>
+            <translation>取消排空</translation>
         </message>
     </context>
     <context>
@@ -2475,6 +2680,10 @@
             <source>Result unknown: the connection was lost. Check the audit before you try again.</source>
             <translation>结果未知：连接已断开。重试前请查看审计。</translation>
         </message>
+        <message>
+            <source>Done, but transactions were lost</source>
+            <translation>已完成，但丢失了事务</translation>
+        </message>
     </context>
     <context>
         <name>PlanPreview</name>
@@ -2498,20 +2707,12 @@
             <translation>方案</translation>
         </message>
         <message>
-            <source>Steps</source>
-            <translation>步骤</translation>
+            <source>Drain %1</source>
+            <translation>排空 %1</translation>
         </message>
         <message>
-            <source>Command line</source>
-            <translation>对应的命令</translation>
-        </message>
-        <message>
-            <source>Copy the command</source>
-            <translation>复制命令</translation>
-        </message>
-        <message>
-            <source>This undoes: %1</source>
-            <translation>将撤销：%1</translation>
+            <source>Undrain %1</source>
+            <translation>取消排空 %1</translation>
         </message>
     </context>
     <context>
@@ -3247,10 +3448,6 @@
             <source>Recoveries</source>
             <translation>切换记录</translation>
         </message>
-        <message>
-            <source>%1 took over from %2</source>
-            <translation>%1 接替了 %2</translation>
-        </message>
     </context>
     <context>
         <name>RecoveryLine</name>
@@ -3313,29 +3510,6 @@
         <message>
             <source>The service refused the request.</source>
             <translation>服务拒绝了请求。</translation>
-        </message>
-    </context>
-    <context>
-        <name>ReturnedBanner</name>
-        <message>
-            <source>The old master %1 is back.</source>
-            <translation>旧主库 %1 已重新上线。</translation>
-        </message>
-        <message>
-            <source>Rejoin as replica of %1…</source>
-            <translation>作为 %1 的从库重新加入…</translation>
-        </message>
-        <message>
-            <source>Rebuild…</source>
-            <translation>重建…</translation>
-        </message>
-        <message>
-            <source>The old master %1 does not replicate.</source>
-            <translation>旧主库 %1 未在复制。</translation>
-        </message>
-        <message>
-            <source>No errant transactions compared with %1.</source>
-            <translation>与 %1 相比没有异常事务。</translation>
         </message>
     </context>
     <context>
@@ -3424,10 +3598,6 @@
         <message>
             <source>writable</source>
             <translation>可写</translation>
-        </message>
-        <message>
-            <source>Fix the cause, then start replication. Skipping the transaction makes this replica inconsistent with its master.</source>
-            <translation>请先排除原因，再启动复制。跳过事务会使此从库与主库数据不一致。</translation>
         </message>
         <message>
             <source>Response time</source>
@@ -3562,77 +3732,6 @@
         </message>
     </context>
     <context>
-        <name>StateSentence</name>
-        <message>
-            <source>Baton has never reached this server.</source>
-            <translation>Baton 从未连上此服务器。</translation>
-        </message>
-        <message>
-            <source>The server is unreachable.</source>
-            <translation>服务器不可达。</translation>
-        </message>
-        <message>
-            <source>The server is unreachable; last seen %1.</source>
-            <translation>服务器不可达；最近响应：%1。</translation>
-        </message>
-        <message>
-            <source>The server accepts connections, but does not respond.</source>
-            <translation>服务器可以连接，但无响应。</translation>
-        </message>
-        <message>
-            <source>The server accepts connections, but does not respond; last seen %1.</source>
-            <translation>服务器可以连接，但无响应；最近响应：%1。</translation>
-        </message>
-        <message>
-            <source>The server is up, but refuses Baton's login.</source>
-            <translation>服务器仍在运行，但拒绝 Baton 登录。</translation>
-        </message>
-        <message>
-            <source>The IO thread cannot connect to %1 and is retrying.</source>
-            <translation>IO 线程无法连接 %1，正在重试。</translation>
-        </message>
-        <message>
-            <source>Replication stopped with an error.</source>
-            <translation>复制因错误而停止。</translation>
-        </message>
-        <message>
-            <source>Replication is stopped.</source>
-            <translation>复制已停止。</translation>
-        </message>
-        <message>
-            <source>Replication lag is %1.</source>
-            <translation>复制延迟 %1。</translation>
-        </message>
-        <message>
-            <source>The server is up and read-only.</source>
-            <translation>服务器运行中，只读。</translation>
-        </message>
-        <message>
-            <source>The server is up and writable.</source>
-            <translation>服务器运行中，可写。</translation>
-        </message>
-        <message>
-            <source>Replication is running with an SQL delay of %1.</source>
-            <translation>复制运行中，已设置延迟 %1。</translation>
-        </message>
-        <message>
-            <source>The server is up.</source>
-            <translation>服务器运行中。</translation>
-        </message>
-        <message>
-            <source>Replication is running.</source>
-            <translation>复制运行中。</translation>
-        </message>
-        <message>
-            <source>Replication is running, and the replica is writable.</source>
-            <translation>复制运行中，且此从库可写。</translation>
-        </message>
-        <message>
-            <source>offline_mode is ON: applications cannot connect.</source>
-            <translation>offline_mode 为 ON：应用程序无法连接。</translation>
-        </message>
-    </context>
-    <context>
         <name>Statements</name>
         <message>
             <source>Warning</source>
@@ -3708,14 +3807,6 @@
         <message>
             <source>%1 took over from %2 %3.</source>
             <translation>%3，%1 接替了 %2。</translation>
-        </message>
-        <message>
-            <source>%1 is down too. Its failover is blocked until this one is acknowledged.</source>
-            <translation>%1 也已宕机。确认本次切换之前，不会对其执行故障切换。</translation>
-        </message>
-        <message>
-            <source>Fail over now…</source>
-            <translation>立即切换…</translation>
         </message>
         <message>
             <source>Close</source>
@@ -3912,6 +4003,13 @@
         <message>
             <source>Why no failover?</source>
             <translation>为何未切换？</translation>
+        </message>
+    </context>
+    <context>
+        <name>VerdictBanner</name>
+        <message>
+            <source>Show</source>
+            <translation>查看</translation>
         </message>
     </context>
     <context>
@@ -4246,22 +4344,6 @@
             <translation>演示环境不支持此操作。</translation>
         </message>
         <message>
-            <source>Failover readiness unknown</source>
-            <translation>故障切换就绪状态未知</translation>
-        </message>
-        <message>
-            <source>Not ready for failover</source>
-            <translation>故障切换未就绪</translation>
-        </message>
-        <message>
-            <source>The next failover is blocked</source>
-            <translation>下一次故障切换被阻止</translation>
-        </message>
-        <message>
-            <source>No writable master</source>
-            <translation>没有可写入的主库</translation>
-        </message>
-        <message>
             <source>Connection to Baton lost</source>
             <translation>与 Baton 的连接已断开</translation>
         </message>
@@ -4318,14 +4400,6 @@
             <translation>离线</translation>
         </message>
         <message>
-            <source>Not all servers are healthy</source>
-            <translation>部分服务器状态异常</translation>
-        </message>
-        <message>
-            <source>Switchover in progress</source>
-            <translation>正在切换主库</translation>
-        </message>
-        <message>
             <source>partly done</source>
             <translation>部分完成</translation>
         </message>
@@ -4350,84 +4424,12 @@
             <translation>一位操作员</translation>
         </message>
         <message>
-            <source>Not protected</source>
-            <translation>未受保护</translation>
-        </message>
-    </context>
-    <context>
-        <name>AdviceButton</name>
-        <message>
-            <source>Abort the job</source>
-            <translation>中止任务</translation>
+            <source>Not assessed</source>
+            <translation>未评估</translation>
         </message>
         <message>
-            <source>Reattach</source>
-            <translation>重新连接复制源</translation>
-        </message>
-        <message>
-            <source>Start replication</source>
-            <translation>启动复制</translation>
-        </message>
-        <message>
-            <source>Resume the job</source>
-            <translation>继续任务</translation>
-        </message>
-        <message>
-            <source>Resume failover</source>
-            <translation>恢复故障切换</translation>
-        </message>
-        <message>
-            <source>Release the brake</source>
-            <translation>解除熔断</translation>
-        </message>
-        <message>
-            <source>Fail over and accept the loss</source>
-            <translation>故障切换并接受数据丢失</translation>
-        </message>
-        <message>
-            <source>Fail over</source>
-            <translation>故障切换</translation>
-        </message>
-        <message>
-            <source>End maintenance</source>
-            <translation>结束维护锁定</translation>
-        </message>
-        <message>
-            <source>End downtime</source>
-            <translation>结束维护窗口</translation>
-        </message>
-        <message>
-            <source>Enable failover</source>
-            <translation>启用故障切换</translation>
-        </message>
-        <message>
-            <source>Acknowledge</source>
-            <translation>确认</translation>
-        </message>
-    </context>
-    <context>
-        <name>NextStep</name>
-        <message>
-            <source>Next: %1</source>
-            <translation>下一步：%1</translation>
-        </message>
-    </context>
-    <context>
-        <name>PlanAfterwards</name>
-        <message>
-            <source>Baton expects no new problem.</source>
-            <translation>Baton 预计不会出现新问题。</translation>
-        </message>
-        <message>
-            <source>Afterwards</source>
-            <translation>变更之后</translation>
-        </message>
-    </context>
-    <context>
-        <name>VerdictBanner</name>
-        <message>
-            <source>Show</source>
-            <translation>查看</translation>
+            <source>Transactions lost: at least %1</source>
+            <translation>丢失的事务：至少 %1</translation>
         </message>
     </context>
 </TS>

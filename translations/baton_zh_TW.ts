@@ -90,6 +90,57 @@
         </message>
     </context>
     <context>
+        <name>AdviceButton</name>
+        <message>
+            <source>Abort the job</source>
+            <translation>中止工作</translation>
+        </message>
+        <message>
+            <source>Reattach</source>
+            <translation>重新連接複寫來源</translation>
+        </message>
+        <message>
+            <source>Start replication</source>
+            <translation>啟動複寫</translation>
+        </message>
+        <message>
+            <source>Resume the job</source>
+            <translation>繼續工作</translation>
+        </message>
+        <message>
+            <source>Resume failover</source>
+            <translation>恢復容錯移轉</translation>
+        </message>
+        <message>
+            <source>Release the brake</source>
+            <translation>解除熔斷</translation>
+        </message>
+        <message>
+            <source>Fail over and accept the loss</source>
+            <translation>容錯移轉並接受資料遺失</translation>
+        </message>
+        <message>
+            <source>Fail over</source>
+            <translation>容錯移轉</translation>
+        </message>
+        <message>
+            <source>End maintenance</source>
+            <translation>結束維護鎖定</translation>
+        </message>
+        <message>
+            <source>End downtime</source>
+            <translation>結束維護時段</translation>
+        </message>
+        <message>
+            <source>Enable failover</source>
+            <translation>啟用容錯移轉</translation>
+        </message>
+        <message>
+            <source>Acknowledge</source>
+            <translation>確認</translation>
+        </message>
+    </context>
+    <context>
         <name>AliasField</name>
         <message>
             <source>Change the alias</source>
@@ -246,10 +297,6 @@
             <translation>解除…</translation>
         </message>
         <message>
-            <source>A switchover is running. Writes pause until the new master is ready; do not make a server writable.</source>
-            <translation>正在進行計畫性切換。新主節點就緒前寫入會暫停；請勿將任何伺服器設為可寫。</translation>
-        </message>
-        <message>
             <source>Close</source>
             <translation>關閉</translation>
         </message>
@@ -260,18 +307,6 @@
         <message>
             <source>Enable…</source>
             <translation>開啟…</translation>
-        </message>
-        <message>
-            <source>Automatic failover is paused (%1: %2).</source>
-            <translation>自動移轉已暫停（%1：%2）。</translation>
-        </message>
-        <message>
-            <source>Ends %1.</source>
-            <translation>%1 結束。</translation>
-        </message>
-        <message>
-            <source>Resume…</source>
-            <translation>恢復…</translation>
         </message>
         <message>
             <source>Paused jobs: %1</source>
@@ -285,14 +320,6 @@
             <source>Raft nodes that are down or unhealthy: %1</source>
             <translation>已停止或狀態異常的 raft 節點：%1</translation>
         </message>
-        <message>
-            <source>Fail over now…</source>
-            <translation>立即移轉…</translation>
-        </message>
-        <message>
-            <source>Fail over to %1 now…</source>
-            <translation>立即移轉到 %1…</translation>
-        </message>
         <message numerus="yes">
             <source>%n cluster(s)</source>
             <translation>
@@ -304,6 +331,10 @@
             <translation>
                 <numerusform>%n 部伺服器</numerusform>
             </translation>
+        </message>
+        <message>
+            <source>This service is too old to assess its clusters, so the console shows only facts and analysis results. Upgrade the service.</source>
+            <translation>此服務版本過舊，不會評估叢集，因此主控台只顯示事實和診斷結果。請升級服務。</translation>
         </message>
     </context>
     <context>
@@ -448,6 +479,49 @@
         </message>
     </context>
     <context>
+        <name>Changes</name>
+        <message>
+            <source>Blocked: %1</source>
+            <translation>已阻止：%1</translation>
+        </message>
+        <message>
+            <source>host %1</source>
+            <translation>主機 %1</translation>
+        </message>
+        <message>
+            <source>data centre %1</source>
+            <translation>資料中心 %1</translation>
+        </message>
+        <message>
+            <source>Safe to switch off</source>
+            <translation>可以安全關閉</translation>
+        </message>
+        <message>
+            <source>Draining: not safe to switch off yet</source>
+            <translation>正在排空：尚不能安全關閉</translation>
+        </message>
+        <message>
+            <source>Blocked: not safe to switch off</source>
+            <translation>已阻止：不能安全關閉</translation>
+        </message>
+        <message>
+            <source>Blocked: not back in service</source>
+            <translation>已阻止：尚未恢復服務</translation>
+        </message>
+        <message>
+            <source>Returning to service</source>
+            <translation>正在恢復服務</translation>
+        </message>
+        <message>
+            <source>Undrained, but not back in service</source>
+            <translation>已取消排空，但尚未恢復服務</translation>
+        </message>
+        <message>
+            <source>Back in service</source>
+            <translation>已恢復服務</translation>
+        </message>
+    </context>
+    <context>
         <name>CheckupPart</name>
         <message>
             <source>Critical</source>
@@ -520,6 +594,48 @@
         </message>
     </context>
     <context>
+        <name>ClusterFigures</name>
+        <message>
+            <source>Writes</source>
+            <translation>寫入</translation>
+        </message>
+        <message>
+            <source>Protection</source>
+            <translation>保護</translation>
+        </message>
+        <message>
+            <source>Max lag</source>
+            <translation>最大延遲</translation>
+        </message>
+        <message>
+            <source>Next master</source>
+            <translation>下一個主節點</translation>
+        </message>
+    </context>
+    <context>
+        <name>ClusterHeadline</name>
+        <message>
+            <source>The present state is unknown.</source>
+            <translation>目前狀態未知。</translation>
+        </message>
+        <message>
+            <source>The cluster is healthy.</source>
+            <translation>叢集狀態正常。</translation>
+        </message>
+        <message>
+            <source>A switchover is running. Writes pause until the new master is ready; do not make a server writable.</source>
+            <translation>正在進行計畫性切換。新主節點就緒前寫入會暫停；請勿將任何伺服器設為可寫。</translation>
+        </message>
+        <message>
+            <source>The service has not assessed this cluster.</source>
+            <translation>服務尚未評估此叢集。</translation>
+        </message>
+        <message>
+            <source>Show %1</source>
+            <translation>檢視 %1</translation>
+        </message>
+    </context>
+    <context>
         <name>ClusterInspector</name>
         <message>
             <source>Switchover…</source>
@@ -542,10 +658,6 @@
             <translation>網域</translation>
         </message>
         <message>
-            <source>Servers</source>
-            <translation>伺服器</translation>
-        </message>
-        <message>
             <source>Master</source>
             <translation>主節點</translation>
         </message>
@@ -556,14 +668,6 @@
         <message>
             <source>Problems</source>
             <translation>問題</translation>
-        </message>
-        <message>
-            <source>No problems.</source>
-            <translation>沒有問題。</translation>
-        </message>
-        <message>
-            <source>Recoveries</source>
-            <translation>切換紀錄</translation>
         </message>
         <message>
             <source>Rolling restart…</source>
@@ -592,6 +696,14 @@
         <message>
             <source>Response time</source>
             <translation>回應時間</translation>
+        </message>
+        <message>
+            <source>What to do</source>
+            <translation>如何處理</translation>
+        </message>
+        <message>
+            <source>Other problems</source>
+            <translation>其他問題</translation>
         </message>
     </context>
     <context>
@@ -785,6 +897,18 @@
             <source>The failover brake is not engaged.</source>
             <translation>容錯移轉未熔斷。</translation>
         </message>
+        <message>
+            <source>Undrain…</source>
+            <translation>取消排空…</translation>
+        </message>
+        <message>
+            <source>Not available in the demo.</source>
+            <translation>示範環境不支援此操作。</translation>
+        </message>
+        <message>
+            <source>The server is not drained.</source>
+            <translation>此伺服器未被排空。</translation>
+        </message>
     </context>
     <context>
         <name>ConnectPage</name>
@@ -965,40 +1089,83 @@
             <source>The cluster now</source>
             <translation>叢集現況</translation>
         </message>
+        <message>
+            <source>End the downtime of %1?</source>
+            <translation>結束 %1 的維護時段？</translation>
+        </message>
+        <message>
+            <source>Baton reports its problems again. If no other blocker is left, a master that is down now is replaced at once.</source>
+            <translation>Baton 會重新回報它的問題。如果沒有其他阻止原因，目前已停機的主節點會立即被取代。</translation>
+        </message>
     </context>
     <context>
-        <name>DrainDialog</name>
+        <name>DrainDetails</name>
         <message>
-            <source>Drain %1</source>
-            <translation>排空 %1</translation>
+            <source>done</source>
+            <translation>已完成</translation>
         </message>
         <message>
-            <source>Baton moves its clients and replicas away, and then says whether it is safe to switch off. It keeps replicating.</source>
-            <translation>Baton 會移走它的用戶端和副本，然後說明能否安全關閉。它會繼續複寫。</translation>
-        </message>
-        <message>
-            <source>Owner</source>
-            <translation>負責人</translation>
-        </message>
-        <message>
-            <source>Reason</source>
-            <translation>原因</translation>
-        </message>
-        <message>
-            <source>Plan</source>
-            <translation>計畫</translation>
+            <source>Blocked</source>
+            <translation>已阻止</translation>
         </message>
         <message>
             <source>Nothing moves.</source>
             <translation>無需移動。</translation>
         </message>
         <message>
-            <source>Undrain</source>
-            <translation>取消排空</translation>
+            <source>Planning…</source>
+            <translation>服務正在擬定計畫…</translation>
         </message>
         <message>
-            <source>Drain</source>
-            <translation>排空</translation>
+            <source>Running</source>
+            <translation>正在執行</translation>
+        </message>
+        <message>
+            <source>Refused. Nothing was changed.</source>
+            <translation>已拒絕，未做任何變更。</translation>
+        </message>
+        <message>
+            <source>The service does not report this drain now. Do not switch anything off.</source>
+            <translation>服務目前未回報此次排空。請勿關閉任何伺服器。</translation>
+        </message>
+        <message>
+            <source>Try again</source>
+            <translation>重試</translation>
+        </message>
+        <message>
+            <source>Baton moves its clients and replicas away, and then says whether it is safe to switch off. It keeps replicating.</source>
+            <translation>Baton 會移走它的用戶端和副本，然後說明能否安全關閉。它會繼續複寫。</translation>
+        </message>
+        <message>
+            <source>Baton puts it back into service once it has caught up. Masters and replicas that were moved stay where they are.</source>
+            <translation>追平後，Baton 會讓它恢復服務。已移動的主節點和副本維持原位。</translation>
+        </message>
+        <message>
+            <source>Steps</source>
+            <translation>步驟</translation>
+        </message>
+        <message>
+            <source>Cluster %1</source>
+            <translation>叢集 %1</translation>
+        </message>
+        <message>
+            <source>Reason</source>
+            <translation>原因</translation>
+        </message>
+        <message>
+            <source>kernel upgrade</source>
+            <translation>核心升級</translation>
+        </message>
+    </context>
+    <context>
+        <name>DrainRow</name>
+        <message>
+            <source>Drain again…</source>
+            <translation>重新排空…</translation>
+        </message>
+        <message>
+            <source>Undrain…</source>
+            <translation>取消排空…</translation>
         </message>
     </context>
     <context>
@@ -1006,18 +1173,6 @@
         <message>
             <source>Drains</source>
             <translation>排空</translation>
-        </message>
-        <message>
-            <source>not back in service yet</source>
-            <translation>尚未恢復服務</translation>
-        </message>
-        <message>
-            <source>safe to switch off</source>
-            <translation>可以安全關閉</translation>
-        </message>
-        <message>
-            <source>not safe to switch off</source>
-            <translation>不能安全關閉</translation>
         </message>
     </context>
     <context>
@@ -1172,6 +1327,10 @@
             <source>Failure confirmed</source>
             <translation>故障確認時間</translation>
         </message>
+        <message>
+            <source>Evidence</source>
+            <translation>證據</translation>
+        </message>
     </context>
     <context>
         <name>FindingRow</name>
@@ -1186,10 +1345,6 @@
         <message>
             <source>in downtime</source>
             <translation>處於維護時段</translation>
-        </message>
-        <message>
-            <source>read-only</source>
-            <translation>唯讀</translation>
         </message>
         <message>
             <source>lost in a failover: rejoin, rebuild or forget it</source>
@@ -1288,10 +1443,6 @@
         <message>
             <source>No problems.</source>
             <translation>沒有問題。</translation>
-        </message>
-        <message>
-            <source>Recoveries</source>
-            <translation>切換紀錄</translation>
         </message>
         <message>
             <source>Select a cluster or a server to see its details.</source>
@@ -1774,6 +1925,14 @@
             <source>Begin maintenance</source>
             <translation>開始維護鎖定</translation>
         </message>
+        <message>
+            <source>End the maintenance of %1?</source>
+            <translation>結束 %1 的維護鎖定？</translation>
+        </message>
+        <message>
+            <source>Others can change the server again. If no other blocker is left, a master that is down now is replaced at once.</source>
+            <translation>其他人可以再次變更此伺服器。如果沒有其他阻止原因，目前已停機的主節點會立即被取代。</translation>
+        </message>
     </context>
     <context>
         <name>MoveLayer</name>
@@ -1816,6 +1975,13 @@
         <message>
             <source>only the server</source>
             <translation>僅移動該伺服器</translation>
+        </message>
+    </context>
+    <context>
+        <name>NextStep</name>
+        <message>
+            <source>Next: %1</source>
+            <translation>下一步：%1</translation>
         </message>
     </context>
     <context>
@@ -1961,12 +2127,16 @@
             <translation>暫停</translation>
         </message>
         <message>
-            <source>Resuming removes only the pause. If no other blocker is left, a master that is down now is replaced at once.</source>
-            <translation>此操作只解除暫停。若沒有其他阻止原因，目前已停機的主節點會立即被替換。</translation>
-        </message>
-        <message>
             <source>The cluster now</source>
             <translation>叢集現況</translation>
+        </message>
+        <message>
+            <source>If no other blocker is left, a master that is down now is replaced at once. A drain that waits for this pause goes on, which can start a switchover.</source>
+            <translation>如果沒有其他阻止原因，目前已停機的主節點會立即被取代。等待此暫停的排空會繼續，這可能開始一次計畫性切換。</translation>
+        </message>
+        <message>
+            <source>A drain is waiting. These changes begin when you resume:</source>
+            <translation>有排空正在等待。恢復後將開始以下變更：</translation>
         </message>
     </context>
     <context>
@@ -2368,6 +2538,25 @@
         </message>
     </context>
     <context>
+        <name>PlanDetails</name>
+        <message>
+            <source>This undoes: %1</source>
+            <translation>將撤銷：%1</translation>
+        </message>
+        <message>
+            <source>Steps</source>
+            <translation>步驟</translation>
+        </message>
+        <message>
+            <source>Command line</source>
+            <translation>對應的命令</translation>
+        </message>
+        <message>
+            <source>Copy the command</source>
+            <translation>複製命令</translation>
+        </message>
+    </context>
+    <context>
         <name>PlanFooter</name>
         <message>
             <source>Writes will stop. Type the cluster's name to continue: %1</source>
@@ -2404,6 +2593,22 @@
         <message>
             <source>This deletes data permanently. Type the server's name to continue: %1</source>
             <translation>這會永久刪除資料。輸入伺服器名稱以繼續：%1</translation>
+        </message>
+        <message>
+            <source>Allow the loss of protection, or of the last candidate, in: %1</source>
+            <translation>允許以下叢集失去保護或最後一個候選主節點：%1</translation>
+        </message>
+        <message>
+            <source>Type %1 to confirm.</source>
+            <translation>輸入 %1 以確認。</translation>
+        </message>
+        <message>
+            <source>Drain</source>
+            <translation>排空</translation>
+        </message>
+        <message>
+            <source>Undrain</source>
+            <translation>取消排空</translation>
         </message>
     </context>
     <context>
@@ -2475,6 +2680,10 @@
             <source>Result unknown: the connection was lost. Check the audit before you try again.</source>
             <translation>結果未知：連線已斷開。重試前請檢視稽核。</translation>
         </message>
+        <message>
+            <source>Done, but transactions were lost</source>
+            <translation>已完成，但遺失了交易</translation>
+        </message>
     </context>
     <context>
         <name>PlanPreview</name>
@@ -2498,20 +2707,12 @@
             <translation>計畫</translation>
         </message>
         <message>
-            <source>Steps</source>
-            <translation>步驟</translation>
+            <source>Drain %1</source>
+            <translation>排空 %1</translation>
         </message>
         <message>
-            <source>Command line</source>
-            <translation>對應的命令</translation>
-        </message>
-        <message>
-            <source>Copy the command</source>
-            <translation>複製命令</translation>
-        </message>
-        <message>
-            <source>This undoes: %1</source>
-            <translation>將撤銷：%1</translation>
+            <source>Undrain %1</source>
+            <translation>取消排空 %1</translation>
         </message>
     </context>
     <context>
@@ -3247,10 +3448,6 @@
             <source>Recoveries</source>
             <translation>切換紀錄</translation>
         </message>
-        <message>
-            <source>%1 took over from %2</source>
-            <translation>%1 接替了 %2</translation>
-        </message>
     </context>
     <context>
         <name>RecoveryLine</name>
@@ -3313,29 +3510,6 @@
         <message>
             <source>The service refused the request.</source>
             <translation>服務拒絕了請求。</translation>
-        </message>
-    </context>
-    <context>
-        <name>ReturnedBanner</name>
-        <message>
-            <source>The old master %1 is back.</source>
-            <translation>舊主節點 %1 已重新上線。</translation>
-        </message>
-        <message>
-            <source>Rejoin as replica of %1…</source>
-            <translation>作為 %1 的副本重新加入…</translation>
-        </message>
-        <message>
-            <source>Rebuild…</source>
-            <translation>重建…</translation>
-        </message>
-        <message>
-            <source>The old master %1 does not replicate.</source>
-            <translation>舊主節點 %1 未在複寫。</translation>
-        </message>
-        <message>
-            <source>No errant transactions compared with %1.</source>
-            <translation>與 %1 相比沒有異常交易。</translation>
         </message>
     </context>
     <context>
@@ -3424,10 +3598,6 @@
         <message>
             <source>writable</source>
             <translation>可寫</translation>
-        </message>
-        <message>
-            <source>Fix the cause, then start replication. Skipping the transaction makes this replica inconsistent with its master.</source>
-            <translation>請先排除原因，再啟動複寫。跳過交易會使此副本與主節點資料不一致。</translation>
         </message>
         <message>
             <source>Response time</source>
@@ -3562,77 +3732,6 @@
         </message>
     </context>
     <context>
-        <name>StateSentence</name>
-        <message>
-            <source>Baton has never reached this server.</source>
-            <translation>Baton 從未連上此伺服器。</translation>
-        </message>
-        <message>
-            <source>The server is unreachable.</source>
-            <translation>伺服器無法連線。</translation>
-        </message>
-        <message>
-            <source>The server is unreachable; last seen %1.</source>
-            <translation>伺服器無法連線；最近回應：%1。</translation>
-        </message>
-        <message>
-            <source>The server accepts connections, but does not respond.</source>
-            <translation>伺服器可以連線，但無回應。</translation>
-        </message>
-        <message>
-            <source>The server accepts connections, but does not respond; last seen %1.</source>
-            <translation>伺服器可以連線，但無回應；最近回應：%1。</translation>
-        </message>
-        <message>
-            <source>The server is up, but refuses Baton's login.</source>
-            <translation>伺服器仍在運作，但拒絕 Baton 登入。</translation>
-        </message>
-        <message>
-            <source>The IO thread cannot connect to %1 and is retrying.</source>
-            <translation>IO 執行緒無法連線 %1，正在重試。</translation>
-        </message>
-        <message>
-            <source>Replication stopped with an error.</source>
-            <translation>複寫因錯誤而停止。</translation>
-        </message>
-        <message>
-            <source>Replication is stopped.</source>
-            <translation>複寫已停止。</translation>
-        </message>
-        <message>
-            <source>Replication lag is %1.</source>
-            <translation>複寫延遲 %1。</translation>
-        </message>
-        <message>
-            <source>The server is up and read-only.</source>
-            <translation>伺服器運作中，唯讀。</translation>
-        </message>
-        <message>
-            <source>The server is up and writable.</source>
-            <translation>伺服器運作中，可寫。</translation>
-        </message>
-        <message>
-            <source>Replication is running with an SQL delay of %1.</source>
-            <translation>複寫運作中，已設定延遲 %1。</translation>
-        </message>
-        <message>
-            <source>The server is up.</source>
-            <translation>伺服器運作中。</translation>
-        </message>
-        <message>
-            <source>Replication is running.</source>
-            <translation>複寫運作中。</translation>
-        </message>
-        <message>
-            <source>Replication is running, and the replica is writable.</source>
-            <translation>複寫運作中，且此副本可寫。</translation>
-        </message>
-        <message>
-            <source>offline_mode is ON: applications cannot connect.</source>
-            <translation>offline_mode 為 ON：應用程式無法連線。</translation>
-        </message>
-    </context>
-    <context>
         <name>Statements</name>
         <message>
             <source>Warning</source>
@@ -3708,14 +3807,6 @@
         <message>
             <source>%1 took over from %2 %3.</source>
             <translation>%3，%1 接替了 %2。</translation>
-        </message>
-        <message>
-            <source>%1 is down too. Its failover is blocked until this one is acknowledged.</source>
-            <translation>%1 也已當機。確認本次切換之前，不會對其執行容錯移轉。</translation>
-        </message>
-        <message>
-            <source>Fail over now…</source>
-            <translation>立即移轉…</translation>
         </message>
         <message>
             <source>Close</source>
@@ -3912,6 +4003,13 @@
         <message>
             <source>Why no failover?</source>
             <translation>為何未切換？</translation>
+        </message>
+    </context>
+    <context>
+        <name>VerdictBanner</name>
+        <message>
+            <source>Show</source>
+            <translation>檢視</translation>
         </message>
     </context>
     <context>
@@ -4246,22 +4344,6 @@
             <translation>示範環境不支援此操作。</translation>
         </message>
         <message>
-            <source>Failover readiness unknown</source>
-            <translation>容錯移轉就緒狀態未知</translation>
-        </message>
-        <message>
-            <source>Not ready for failover</source>
-            <translation>容錯移轉未就緒</translation>
-        </message>
-        <message>
-            <source>The next failover is blocked</source>
-            <translation>下一次容錯移轉被阻止</translation>
-        </message>
-        <message>
-            <source>No writable master</source>
-            <translation>沒有可寫入的主節點</translation>
-        </message>
-        <message>
             <source>Connection to Baton lost</source>
             <translation>與 Baton 的連線已中斷</translation>
         </message>
@@ -4318,14 +4400,6 @@
             <translation>離線</translation>
         </message>
         <message>
-            <source>Not all servers are healthy</source>
-            <translation>部分伺服器狀態異常</translation>
-        </message>
-        <message>
-            <source>Switchover in progress</source>
-            <translation>正在切換主節點</translation>
-        </message>
-        <message>
             <source>partly done</source>
             <translation>部分完成</translation>
         </message>
@@ -4350,84 +4424,12 @@
             <translation>一位操作員</translation>
         </message>
         <message>
-            <source>Not protected</source>
-            <translation>未受保護</translation>
-        </message>
-    </context>
-    <context>
-        <name>AdviceButton</name>
-        <message>
-            <source>Abort the job</source>
-            <translation>中止工作</translation>
+            <source>Not assessed</source>
+            <translation>未評估</translation>
         </message>
         <message>
-            <source>Reattach</source>
-            <translation>重新連接複寫來源</translation>
-        </message>
-        <message>
-            <source>Start replication</source>
-            <translation>啟動複寫</translation>
-        </message>
-        <message>
-            <source>Resume the job</source>
-            <translation>繼續工作</translation>
-        </message>
-        <message>
-            <source>Resume failover</source>
-            <translation>恢復容錯移轉</translation>
-        </message>
-        <message>
-            <source>Release the brake</source>
-            <translation>解除熔斷</translation>
-        </message>
-        <message>
-            <source>Fail over and accept the loss</source>
-            <translation>容錯移轉並接受資料遺失</translation>
-        </message>
-        <message>
-            <source>Fail over</source>
-            <translation>容錯移轉</translation>
-        </message>
-        <message>
-            <source>End maintenance</source>
-            <translation>結束維護鎖定</translation>
-        </message>
-        <message>
-            <source>End downtime</source>
-            <translation>結束維護時段</translation>
-        </message>
-        <message>
-            <source>Enable failover</source>
-            <translation>啟用容錯移轉</translation>
-        </message>
-        <message>
-            <source>Acknowledge</source>
-            <translation>確認</translation>
-        </message>
-    </context>
-    <context>
-        <name>NextStep</name>
-        <message>
-            <source>Next: %1</source>
-            <translation>下一步：%1</translation>
-        </message>
-    </context>
-    <context>
-        <name>PlanAfterwards</name>
-        <message>
-            <source>Baton expects no new problem.</source>
-            <translation>Baton 預計不會出現新問題。</translation>
-        </message>
-        <message>
-            <source>Afterwards</source>
-            <translation>變更之後</translation>
-        </message>
-    </context>
-    <context>
-        <name>VerdictBanner</name>
-        <message>
-            <source>Show</source>
-            <translation>檢視</translation>
+            <source>Transactions lost: at least %1</source>
+            <translation>遺失的交易：至少 %1</translation>
         </message>
     </context>
 </TS>

@@ -3,6 +3,7 @@
 // Changes that the user makes to the made-up fleet, besides the scenes of DemoScript.
 #include "app/demo/demoscript.h"
 
+#include "model/assessment/afterplan.h"
 #include "model/planning/changes/changes.h"
 
 namespace baton {
@@ -40,14 +41,7 @@ void DemoScript::carryOut(const Plan &plan, std::function<void()> ended)
         at += kActMs;
     }
     m_acts.insert(at + 1, [this, uid, plan, json, ended] {
-        if (plan.isSwitch()) {
-            m_fleet.servers[plan.oldMaster].instance.readOnly = true;
-            m_fleet.servers[plan.successor].instance.readOnly = false;
-        }
-        for (const Move &move : plan.moves)
-            makeMove(move);
-        if (plan.moves.isEmpty())
-            tend(plan);
+        apply(plan);
         if (plan.order.command == kUndoCommand)
             m_done.remove(lastChangeOf(plan.order.server));
         else if (!plan.moves.isEmpty())
@@ -80,49 +74,30 @@ void DemoScript::tellStep(const QString &uid, const QJsonObject &planned, const 
                       {text("state"), state}}}});
 }
 
-/// Applies a change of one server, as far as the drawing shows it.
-void DemoScript::tend(const Plan &plan)
+/// Gives the plan's cluster the state that its preview has promised.
+void DemoScript::apply(const Plan &plan)
 {
-    Server &server = m_fleet.servers[plan.order.server];
-    Replication &link = server.instance.replication;
-    for (const Stage &stage : plan.stages) {
-        for (const Step &step : stage.steps) {
-            if (step.kind == StepKind::SetReadOnly || step.kind == StepKind::SetWriteable)
-                server.instance.readOnly = step.kind == StepKind::SetReadOnly;
-            if (step.kind == StepKind::StopReplication || step.kind == StepKind::StartReplication)
-                link.ioThread = link.sqlThread =
-                    step.kind == StepKind::StartReplication ? ThreadState::Running : ThreadState::Stopped;
-        }
+    const FleetSnapshot before = demoLeaderSnapshot(m_fleet);
+    const ClusterPtr cluster = clusterChangedBy(plan, before);
+    if (!cluster)
+        return;
+    const FleetSnapshot after = fleetAfter(plan, *cluster, before, demoPolicy());
+    for (const ServerPtr &changed : after.servers) {
+        Server &server = m_fleet.servers[changed->key()];
+        server = *changed;
+        server.marks.record = {};
+        if (!server.instance.isReplica())
+            server.instance.lagSeconds.reset();
+        tell(server);
     }
-    tell(server);
-}
-
-void DemoScript::makeMove(const Move &move)
-{
-    Server &server = m_fleet.servers[move.server];
-    if (!move.to.isValid()) { // of two co-masters only one is left
-        server.instance.replication = {};
-        server.instance.lagSeconds.reset();
-        server.isCoMaster = m_fleet.servers[move.from].isCoMaster = false;
-    } else {
-        Server &master = m_fleet.servers[move.to];
-        if (!move.from.isValid()) {
-            server.instance.replication = master.instance.replication;
-            server.instance.lagSeconds = 0;
-            server.isCoMaster = master.isCoMaster = true;
-        }
-        server.instance.replication.master = move.to;
-        server.instance.replication.masterUuid = master.instance.serverUuid;
-    }
-    for (Server &one : m_fleet.servers) {
-        if (one.clusterName != server.clusterName)
-            continue;
-        one.depth = 0;
-        for (const Server *at = &one; !at->isCoMaster && at->instance.replication.master.isValid() && one.depth < 10;
-             at = &m_fleet.servers[at->instance.replication.master])
-            ++one.depth;
-        tell(one);
-    }
+    const QString name = after.clusters.cbegin().key();
+    DemoFleet::Group *group = m_fleet.groupOf(cluster->alias);
+    if (!group || group->name == name)
+        return;
+    m_out << m_messages.clusterRemoved(std::exchange(group->name, name));
+    m_out << m_messages.clusterChanged(m_fleet, *group);
+    if (group->alias == kDemoStage)
+        m_master = after.clusters.value(name)->master()->key();
 }
 
 } // namespace baton

@@ -20,7 +20,7 @@ class Maker
 public:
     Maker(Mono now, Wall wall) : m_now(now), m_wall(wall) {}
 
-    void cluster(const QString &alias, const QString &master, const QString &version, bool recovers = true);
+    void cluster(const QString &alias, const QString &master, const QString &version);
     Server &replica(const QString &host, const QString &master, qint64 lag = 0);
     Server &put(const QString &host);
     DemoFleet take() { return std::move(m_fleet); }
@@ -72,12 +72,12 @@ Server &Maker::put(const QString &host)
     return server;
 }
 
-void Maker::cluster(const QString &alias, const QString &master, const QString &version, bool recovers)
+void Maker::cluster(const QString &alias, const QString &master, const QString &version)
 {
     m_version = version;
     m_domain = QStringLiteral(".%1.example").arg(alias.section(u'-', 0, 0));
     m_name = DemoFleet::keyOf(master + m_domain).toString();
-    m_fleet.groups << DemoFleet::Group{alias, alias + QStringLiteral(".db.example"), m_name, recovers};
+    m_fleet.groups << DemoFleet::Group{alias, alias + QStringLiteral(".db.example"), m_name};
     put(master);
 }
 
@@ -129,7 +129,7 @@ void Maker::shop()
 
 void Maker::billing()
 {
-    cluster(QStringLiteral("billing"), QStringLiteral("bill-01"), QStringLiteral("8.0.40"), false);
+    cluster(QStringLiteral("billing"), QStringLiteral("bill-01"), QStringLiteral("8.0.40"));
     replica(QStringLiteral("bill-02"), QStringLiteral("bill-01"));
     replica(QStringLiteral("bill-03"), QStringLiteral("bill-01"), 341);
     Instance &broken = replica(QStringLiteral("bill-04"), QStringLiteral("bill-01")).instance;
@@ -197,7 +197,7 @@ void Maker::sessions()
 
 void Maker::archive()
 {
-    cluster(QStringLiteral("archive"), QStringLiteral("arc-1"), QStringLiteral("5.7.44-log"), false);
+    cluster(QStringLiteral("archive"), QStringLiteral("arc-1"), QStringLiteral("5.7.44-log"));
     replica(QStringLiteral("arc-2"), QStringLiteral("arc-1")).marks.inMaintenance = true;
 }
 

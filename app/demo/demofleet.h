@@ -13,8 +13,7 @@ namespace baton {
 struct DemoFleet {
     struct Group {
         QString alias, domain;
-        QString name; ///< of the cluster at present
-        bool recovers = true;
+        QString name;            ///< of the cluster at present
         bool isLossless = false; ///< its durability policy
     };
     QMap<InstanceKey, Server> servers;

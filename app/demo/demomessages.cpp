@@ -143,7 +143,7 @@ QByteArray DemoMessages::clusterJson(const DemoFleet &fleet, const DemoFleet::Gr
 {
     const auto count = std::count_if(fleet.servers.begin(), fleet.servers.end(),
                                      [&](const Server &server) { return server.clusterName == group.name; });
-    return toJson(ClusterInfo{group.name, group.alias, group.domain, count, group.recovers, group.recovers});
+    return toJson(ClusterInfo{group.name, group.alias, group.domain, count, true, true});
 }
 
 QByteArray DemoMessages::snapshot(const DemoFleet &fleet, const QList<QJsonObject> &findings,

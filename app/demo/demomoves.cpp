@@ -48,8 +48,7 @@ QJsonArray demoDestinations(const DemoFleet &fleet, const InstanceKey &key, bool
     return list;
 }
 
-/// The demo fleet has no hooks.
-static Result<Plan> withoutHooks(Result<Plan> plan)
+Result<Plan> withoutHooks(Result<Plan> plan)
 {
     if (!plan.ok())
         return plan;

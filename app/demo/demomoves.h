@@ -11,6 +11,11 @@
 namespace baton {
 
 FleetSnapshot demoSnapshot(const DemoFleet &fleet);
+/// With what a leader would know of the clusters that have a durability policy.
+FleetSnapshot demoLeaderSnapshot(const DemoFleet &fleet);
+Policy demoPolicy();
+/// The demo fleet has no hooks.
+Result<Plan> withoutHooks(Result<Plan> plan);
 
 /// As `/api/v2/destinations` answers for the made-up fleet.
 QJsonArray demoDestinations(const DemoFleet &fleet, const InstanceKey &key, bool together);
@@ -22,7 +27,8 @@ QList<QJsonObject> demoReadiness(const DemoFleet &fleet, Mono now);
 Result<Plan> demoPlan(const DemoFleet &fleet, const QStringList &operation, const Plan &last);
 
 /// `running`: the failover that is being played; otherwise an empty plan.
-QList<Assessment> demoAssessments(const DemoFleet &fleet, const Plan &running, Mono now);
+QList<Assessment> demoAssessments(const DemoFleet &fleet, const Plan &running,
+                                  const QHash<QString, QList<ClusterProblem>> &drainProblems, Mono now);
 QJsonObject demoPreview(const DemoFleet &fleet, const Plan &plan, Mono now);
 
 } // namespace baton

@@ -28,30 +28,36 @@ static DemoFleet withDurabilityRecords(DemoFleet fleet)
             if (instance.replication.master == master.key() && instance.semiSync.replicaEnabled)
                 record.replicas.insert(server.key(), {.serverId = instance.serverId, .startedAt = 1});
         }
+        if (record.replicas.isEmpty())
+            record.phase = DurabilityPhase::Alone;
         master.instance.crashSafety.syncsBinlog = master.instance.crashSafety.flushesLog = true;
         master.marks.record = SharedRecord(ServerRecord{record});
     }
     return fleet;
 }
 
-static Policy demoPolicy(const DemoFleet &fleet)
+FleetSnapshot demoLeaderSnapshot(const DemoFleet &fleet)
+{
+    FleetSnapshot snapshot = demoSnapshot(withDurabilityRecords(fleet));
+    snapshot.clusters.removeIf([](const auto &one) { return one.value()->servers.isEmpty(); });
+    return snapshot;
+}
+
+Policy demoPolicy()
 {
     Policy policy;
-    for (const DemoFleet::Group &group : fleet.groups) {
-        if (group.recovers)
-            policy.recoverMasterFilters << QStringLiteral("alias=") + group.alias;
-    }
+    policy.recoverMasterFilters << QStringLiteral("*");
     return policy;
 }
 
-QList<Assessment> demoAssessments(const DemoFleet &fleet, const Plan &running, Mono now)
+QList<Assessment> demoAssessments(const DemoFleet &fleet, const Plan &running,
+                                  const QHash<QString, QList<ClusterProblem>> &drainProblems, Mono now)
 {
-    const Policy policy = demoPolicy(fleet);
-    FleetSnapshot snapshot = demoSnapshot(withDurabilityRecords(fleet));
-    snapshot.clusters.removeIf([](const auto &one) { return one.value()->servers.isEmpty(); });
+    FleetFacts facts =
+        fleetFactsOf(std::make_shared<const FleetSnapshot>(demoLeaderSnapshot(fleet)), demoPolicy(), now);
+    facts.drainProblems = drainProblems;
     QList<Assessment> all;
-    for (const Explanation &told :
-         explainFleet(fleetFactsOf(std::make_shared<const FleetSnapshot>(snapshot), policy, now))) {
+    for (const Explanation &told : explainFleet(facts)) {
         OpenItems items;
         if (told.cluster->find(running.oldMaster) || told.cluster->find(running.successor))
             items.plans.append({running});
@@ -62,7 +68,7 @@ QList<Assessment> demoAssessments(const DemoFleet &fleet, const Plan &running, M
 
 QJsonObject demoPreview(const DemoFleet &fleet, const Plan &plan, Mono now)
 {
-    return previewJson(plan, demoSnapshot(withDurabilityRecords(fleet)), demoPolicy(fleet), now);
+    return previewJson(plan, demoLeaderSnapshot(fleet), demoPolicy(), now);
 }
 
 QList<QJsonObject> demoReadiness(const DemoFleet &fleet, Mono now)
@@ -70,11 +76,11 @@ QList<QJsonObject> demoReadiness(const DemoFleet &fleet, Mono now)
     const auto milliseconds = [](Duration duration) {
         return qint64(std::chrono::floor<std::chrono::milliseconds>(duration).count());
     };
-    const FleetSnapshot snapshot = demoSnapshot(withDurabilityRecords(fleet));
+    const FleetSnapshot snapshot = demoLeaderSnapshot(fleet);
     QList<QJsonObject> list;
     for (const DemoFleet::Group &group : fleet.groups) {
         const ClusterPtr cluster = snapshot.clusters.value(group.name);
-        const auto told = cluster ? readinessOf(*cluster, GateContext(), demoPolicy(fleet), now) : std::nullopt;
+        const auto told = cluster ? readinessOf(*cluster, GateContext(), demoPolicy(), now) : std::nullopt;
         if (!told)
             continue;
         QJsonArray blockers;

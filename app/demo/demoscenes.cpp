@@ -5,6 +5,7 @@
 
 #include "model/planning/plan/plan.h"
 #include "model/planning/recovery.h"
+#include "model/topology/drainedservers.h"
 
 namespace baton {
 
@@ -47,6 +48,9 @@ void DemoScript::replicasNotice()
         link.lastIoErrno = 2003;
         link.lastIoError = QStringLiteral("Error connecting to source '%1' (2003)").arg(m_master.toString());
         replica->instance.lagSeconds.reset();
+        Observation &seen = replica->observation;
+        seen.lastSent = seen.lastAnswered = seen.lastComplete = seen.ioErrorFirstSeen = m_now;
+        seen.ioErrorAbsent = m_fleet.servers[m_master].observation.failingSince;
         tell(*replica);
     }
     m_findings.last() = deadMaster(text("gathering"), text("evidence-lacking"));
@@ -58,11 +62,11 @@ void DemoScript::deathIsProven()
     m_findings.last() = deadMaster(text("master-dead"), text("open"));
     m_out << m_messages.change(text("finding-changed"), {{text("finding"), m_findings.last()}});
     // Prefers the replica with promotion rule `prefer`, then one that acknowledges, then the one with the least delay.
-    int best = -1;
+    int best = std::numeric_limits<int>::min();
     for (const Server *replica : replicasOf(m_master)) {
         const bool preferred = replica->marks.promotionRule == PromotionRule::Prefer;
         const int worth = (preferred ? 100 : 0) + (replica->instance.semiSync.replicaEnabled ? 10 : 0)
-            - int(replica->instance.replication.sqlDelay);
+            - (isInDrain(*replica) ? 1000 : 0) - int(replica->instance.replication.sqlDelay);
         if (worth > best) {
             best = worth;
             m_successor = replica->key();
@@ -134,6 +138,7 @@ void DemoScript::recoveryBegins()
     m_steps.clear();
     const QJsonObject plan{
         {text("summary"), QStringLiteral("%1 takes over from %2").arg(m_successor.toString(), m_master.toString())},
+        {text("successor"), QJsonObject{{text("host"), m_successor.host}, {text("port"), m_successor.port}}},
         {text("stages"),
          QJsonArray{QJsonObject{{text("steps"), QJsonArray{1, 2}}}, QJsonObject{{text("steps"), QJsonArray{3}}}}},
     };

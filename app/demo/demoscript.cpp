@@ -3,6 +3,7 @@
 #include "app/demo/demoscript.h"
 
 #include "model/analysis/phrase.h"
+#include "model/drains/drainreport.h"
 #include "model/planning/plan/plan.h"
 
 namespace baton {
@@ -108,6 +109,8 @@ QList<QByteArray> DemoScript::advanceTo(qint64 elapsedMs)
             (this->*scene->play)();
         while (!m_acts.isEmpty() && m_acts.firstKey() <= next)
             m_acts.take(m_acts.firstKey())();
+        if (next % kBreathMs == 0)
+            advanceDrains();
         hasNews = hasNews || m_out.size() > told;
         if (m_out.size() > told)
             noteTopology(m_wall);
@@ -127,7 +130,7 @@ QList<Assessment> DemoScript::assessments() const
         running.successor = m_successor;
         running.stages.append({{}, {{0, StepKind::SetWriteable, m_successor, {}, {}, {}, {}}}});
     }
-    return m_assesses ? demoAssessments(m_fleet, running, m_now) : QList<Assessment>();
+    return m_assesses ? demoAssessments(m_fleet, running, drainProblems(m_drains, m_wall), m_now) : QList<Assessment>();
 }
 
 void DemoScript::tellAssessments()
@@ -145,7 +148,7 @@ void DemoScript::tellAssessments()
 
 void DemoScript::killMaster()
 {
-    if (inRound() >= kDeathMs && inRound() < kReturnMs)
+    if (!m_acts.isEmpty() || (inRound() >= kDeathMs && inRound() < kReturnMs))
         return;
     m_isKillRequested = true;
     m_skipped += (kDeathMs - 1 - inRound() + kRoundMs) % kRoundMs;
@@ -194,13 +197,13 @@ QJsonObject DemoScript::finding(const QString &code, const QString &sentence, co
         const bool failed = replica->instance.replication.lastIoErrno != 0 && !awaited;
         witnesses << QJsonObject{{text("key"), DemoMessages::key(replica->key())},
                                  {text("testimony"), failed ? text("master-dead") : text("not-fresh")},
-                                 {text("said"), failed ? text("IO thread cannot connect (2003)") : QString()},
+                                 {text("said"), failed ? text("IO thread connecting, error 2003") : QString()},
                                  {text("ageMs"), failed ? 80 : 1200}};
     }
     const bool proven = verdict == u"master-dead";
     const QString count = QString::number(witnesses.size());
     const Phrases why{
-        proven ? Phrase{text("all-testify"), {count, m_master.toString(), text("IO threads cannot connect (2003)")}}
+        proven ? Phrase{text("all-testify"), {count, m_master.toString(), text("IO thread connecting, error 2003")}}
                : Phrase{text("yet-to-be-heard"), {text("1"), count, m_master.toString(), text("db-40-delayed")}}};
     QJsonObject verdictOfGate{{text("gate"), gate}, {text("retryInMs"), proven ? 0 : 300}};
     if (!proven) {

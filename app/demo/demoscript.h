@@ -4,9 +4,11 @@
 
 #include "app/demo/demomessages.h"
 #include "app/demo/demomoves.h"
+#include "model/drains/drain.h"
 #include "model/topology/topologychange.h"
 
 #include <QMultiMap>
+#include <QUrlQuery>
 #include <functional>
 #include <random>
 
@@ -36,7 +38,7 @@ public:
     void setWaitsForUser(bool waits) { m_waitsForUser = waits; }
     /// Without assessments, its feed is that of version 0.10.0. Before opening().
     void setAssesses(bool assesses) { m_assesses = assesses; }
-    /// Lets the master of the stage die next, unless the last death is still being played.
+    /// Lets the master of the stage die next, unless a change or the last death is still being played.
     void killMaster();
     /// The answers of the service's routes for changes by hand.
     QJsonArray destinations(const InstanceKey &key, bool together) const
@@ -49,6 +51,10 @@ public:
     void carryOut(const Plan &plan, std::function<void()> ended);
     /// Sets or removes a mark, as the service's route does; false when `operation` is not one on a server of this fleet.
     bool mark(const QStringList &operation);
+    /// The responses of the endpoints `drain`, `undrain` and `v2/drains`.
+    Result<QJsonObject> drain(const QUrlQuery &query);
+    Result<QJsonObject> undrain(const QUrlQuery &query);
+    QJsonArray drains() const;
 
 private:
     struct Scene {
@@ -78,8 +84,10 @@ private:
     InstanceKey follower() const;
     qsizetype lastChangeOf(const InstanceKey &key) const;
     void tellStep(const QString &uid, const QJsonObject &planned, const QString &state);
-    void makeMove(const Move &move);
-    void tend(const Plan &plan);
+    void apply(const Plan &plan);
+    void advanceDrains();
+    void chooseAcknowledgers();
+    QList<Drain> storedDrains() const;
     void tellReadiness();
     QList<Assessment> assessments() const;
     void tellAssessments();
@@ -109,6 +117,7 @@ private:
     QMultiMap<qint64, std::function<void()>> m_acts; ///< changes that the user asked for, by the time they happen
     QList<Plan> m_done;                              ///< changes that were made and can be undone
     int m_changes = 0;
+    QList<DrainStatus> m_drains;
     QList<Assessment> m_assessments; ///< as told last
 };
 

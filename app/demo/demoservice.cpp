@@ -92,6 +92,14 @@ QNetworkReply *DemoService::createRequest(Operation operation, const QNetworkReq
         const InstanceKey key{parts.value(2), parts.value(3).toInt()};
         reply->answer(200,
                       QJsonDocument(script.destinations(key, query.hasQueryItem(QStringLiteral("replicas")))).toJson());
+    } else if (parts.value(1) == u"drains") {
+        reply->answer(200, QJsonDocument(script.drains()).toJson());
+    } else if (parts.value(0) == u"drain" || parts.value(0) == u"undrain") {
+        if (const Result<QJsonObject> drain = parts.first() == u"drain" ? script.drain(query) : script.undrain(query);
+            drain.ok())
+            reply->answer(200, QStringLiteral("OK"), {}, *drain);
+        else
+            reply->answer(409, QStringLiteral("ERROR"), drain.error().message);
     } else if (parts.value(1) == u"recovery") {
         reply->answer(200, QJsonDocument(script.dossier(parts.value(2))).toJson());
     } else if (const QJsonValue told =

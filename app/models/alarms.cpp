@@ -19,7 +19,9 @@ void Alarms::tellFindings(bool isNews)
     QSet<QString> standing;
     QVariantList alarms;
     for (const Trouble &trouble : store() ? troublesOf(*store()) : QList<Trouble>()) {
-        if (trouble.severity < ui::Severity::Critical)
+        // An older service grades nothing, so each of its analysis results is news.
+        if (trouble.problem.isEmpty() ? !trouble.counts || trouble.code.isEmpty()
+                                      : trouble.severity < ui::Severity::Critical)
             continue;
         // One failure has several problems in turn, of which the first is news.
         const QString id = trouble.problem.isEmpty()

@@ -19,7 +19,6 @@ static QVariant readinessOf(const C &cluster)
     return QVariantMap{{QStringLiteral("ready"), told.ready},
                        {QStringLiteral("text"), told.text},
                        {QStringLiteral("successorKey"), told.successorKey},
-                       {QStringLiteral("successorTitle"), cluster.successorTitle},
                        {QStringLiteral("expectedMs"), told.expectedMs},
                        {QStringLiteral("worstMs"), told.worstMs},
                        {QStringLiteral("blockers"), told.blockers},
@@ -57,7 +56,9 @@ static constexpr Role<ClusterSummary> kClusterRoles[] = {
     {"recovering", [](const C &c) -> QVariant { return c.recovering; }},
     {"problem", [](const C &c) { return c.problem.isEmpty() ? QVariant::fromValue(nullptr) : QVariant(c.problem); }},
     {"cause", [](const C &c) { return c.cause.isEmpty() ? QVariant::fromValue(nullptr) : QVariant(c.cause); }},
-    {"obstacle", [](const C &c) -> QVariant { return int(c.obstacle); }},
+    {"figures", [](const C &c) { return c.figures.isEmpty() ? QVariant::fromValue(nullptr) : QVariant(c.figures); }},
+    {"switching", [](const C &c) -> QVariant { return c.switching; }},
+    {"assessed", [](const C &c) -> QVariant { return c.isAssessed; }},
 };
 
 /// Summing up a large cluster costs milliseconds, and a person does not need more than ten updates a second.
@@ -100,8 +101,6 @@ bool ClustersModel::matches(const ClusterSummary &cluster) const
 {
     if (m_only)
         return cluster.name == *m_only || (cluster.alias == *m_only && !m_all.contains(*m_only));
-    if (m_unready && (cluster.obstacle == ui::Obstacle::None || cluster.obstacle == ui::Obstacle::SwitchedOff))
-        return false;
     const QStringList words = m_filter.split(u' ', Qt::SkipEmptyParts);
     return std::all_of(words.begin(), words.end(), [&](const QString &word) {
         if (cluster.name.contains(word, Qt::CaseInsensitive) || cluster.alias.contains(word, Qt::CaseInsensitive)
@@ -132,6 +131,8 @@ void ClustersModel::showFiltered()
         // Clusters with a failing master come before those whose servers merely have problems.
         if ((a.gate == ui::Gate::None) != (b.gate == ui::Gate::None))
             return a.gate != ui::Gate::None;
+        if ((a.problemCount > 0) != (b.problemCount > 0))
+            return a.problemCount > 0;
         const int byAlias = collator.compare(a.alias, b.alias);
         return byAlias != 0 ? byAlias < 0 : a.name < b.name;
     });
@@ -144,15 +145,6 @@ void ClustersModel::setFilter(const QString &filter)
         return;
     m_filter = filter;
     Q_EMIT filterChanged();
-    showFiltered();
-}
-
-void ClustersModel::setUnready(bool unready)
-{
-    if (m_unready == unready)
-        return;
-    m_unready = unready;
-    Q_EMIT unreadyChanged();
     showFiltered();
 }
 

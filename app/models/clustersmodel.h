@@ -13,7 +13,6 @@ class ClustersModel : public StoreModel
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(QString filter READ filter WRITE setFilter NOTIFY filterChanged)
-    Q_PROPERTY(bool unready READ unready WRITE setUnready NOTIFY unreadyChanged)
     Q_PROPERTY(QString only READ only WRITE setOnly NOTIFY onlyChanged)
     Q_PROPERTY(int total READ total NOTIFY totalChanged)
 
@@ -25,9 +24,6 @@ public:
 
     QString filter() const { return m_filter; }
     void setFilter(const QString &filter);
-    /// Whether only clusters with an obstacle of their own are listed.
-    bool unready() const { return m_unready; }
-    void setUnready(bool unready);
     /// Once set, only the cluster with that name, or else that alias, is listed.
     QString only() const { return m_only.value_or(QString()); }
     void setOnly(const QString &cluster);
@@ -37,7 +33,6 @@ public:
 
 Q_SIGNALS:
     void filterChanged();
-    void unreadyChanged();
     void onlyChanged();
     void totalChanged();
 
@@ -50,7 +45,6 @@ private:
 
     std::optional<QString> m_only;
     QString m_filter;
-    bool m_unready = false;
     QHash<QString, ClusterSummary> m_all;
     QList<ClusterSummary> m_rows;
 };

@@ -46,7 +46,9 @@ static constexpr Role<Trouble> kFindingRoles[] = {
     {"problem", [](const T &t) { return t.problem.isEmpty() ? QVariant::fromValue(nullptr) : QVariant(t.problem); }},
     {"urgency",
      [](const T &t) -> QVariant {
-         return QString::fromLatin1(t.isSilenced() ? "silenced" : t.severity == Severity::Critical ? "now" : "later");
+         if (t.problem.isEmpty())
+             return QString::fromLatin1(t.isSilenced() ? "silenced" : "");
+         return QString::fromLatin1(t.severity == Severity::Critical ? "now" : "later");
      }},
 };
 constexpr int kFindingsPauseMs = 100;
@@ -58,15 +60,14 @@ static Trouble troubleOf(const FleetState &state, const ServerFacts &facts, cons
     trouble.id = facts.key.toString();
     trouble.cluster = cluster;
     trouble.clusterAlias = state.aliasOf(cluster);
-    trouble.severity = facts.severity;
     trouble.since = facts.failingSince;
     return trouble;
 }
 
 static Trouble withFinding(Trouble trouble, const KnownFinding &finding)
 {
-    const bool excused = trouble.facts.downtimed && !finding.isInexcusable();
-    trouble.severity = excused ? Severity::Notice : severityOf(finding);
+    trouble.counts =
+        finding.isInexcusable() || (!trouble.facts.downtimed && !finding.downtimed && !finding.onlyStructure());
     trouble.id += u' ' + finding.mainCode();
     trouble.codes = finding.codes;
     trouble.code = finding.mainCode();
@@ -93,14 +94,6 @@ static bool explains(const KnownFinding &finding, const ServerFacts &facts)
     return facts.state == ServerState::Ok && facts.problems.isEmpty();
 }
 
-/// A service without assessments grades no server, so each fault that it reports of one is listed alike.
-static bool needsRow(const FleetState &state, const ServerFacts &facts)
-{
-    if (state.isAssessed)
-        return facts.severity > Severity::Notice;
-    return facts.downtimed ? facts.lostInRecovery : facts.state != ServerState::Ok || !facts.problems.isEmpty();
-}
-
 /// A row for each code of the server's findings, and one for its state unless a finding explains that.
 static QList<Trouble> troublesOfServer(const FleetState &state, const Trouble &own)
 {
@@ -112,7 +105,7 @@ static QList<Trouble> troublesOfServer(const FleetState &state, const Trouble &o
             continue; // these describe it as the master that it no longer is
         Trouble trouble = withFinding(own, finding);
         if (explains(finding, facts) && !std::exchange(isExplained, true))
-            trouble.severity = std::max(trouble.severity, facts.severity);
+            trouble.counts = trouble.counts || own.counts;
         troubles << trouble;
         if (facts.state >= ServerState::Refusing)
             continue; // what is known of its structure is out of date
@@ -124,11 +117,8 @@ static QList<Trouble> troublesOfServer(const FleetState &state, const Trouble &o
                 troubles << withFinding(own, warning);
         }
     }
-    if (!isExplained && (troubles.isEmpty() || needsRow(state, facts))) {
+    if (!isExplained && (troubles.isEmpty() || own.counts))
         troubles.prepend(own);
-        if (needsRow(state, facts))
-            troubles.first().severity = std::max(own.severity, Severity::Warning);
-    }
     return troubles;
 }
 
@@ -140,15 +130,18 @@ static QList<Trouble> analysedTroubles(Store &store, const QString &cluster, Dow
     QList<Trouble> troubles;
     for (const QString &name : clusters) {
         for (const ServerFacts &facts : store.digest(name).facts) {
-            if (needsRow(state, facts) || state.findings.contains(facts.key)
-                || (facts.downtimed && downtimed == Downtimed::Listed))
-                troubles << troublesOfServer(state, troubleOf(state, facts, name));
+            if (!hasFault(facts) && !state.findings.contains(facts.key)
+                && !(facts.downtimed && downtimed == Downtimed::Listed))
+                continue;
+            Trouble own = troubleOf(state, facts, name);
+            own.counts = hasFault(facts);
+            troubles << troublesOfServer(state, own);
         }
     }
     std::stable_sort(troubles.begin(), troubles.end(), [](const Trouble &a, const Trouble &b) {
         // Failing masters come before servers that merely have problems.
         const auto place = [](const Trouble &t) {
-            return std::tuple(-int(t.severity), t.gate == Gate::None, t.clusterAlias, t.cluster, -int(t.facts.state));
+            return std::tuple(!t.counts, t.gate == Gate::None, t.clusterAlias, t.cluster, -int(t.facts.state));
         };
         return place(a) != place(b) ? place(a) < place(b) : a.facts.key < b.facts.key;
     });
@@ -167,6 +160,7 @@ static QList<Trouble> assessedTroubles(Store &store, const QString &cluster, Dow
         trouble.id = QStringList{trouble.id, cluster, problem[u"code"].toString()}.join(u' ');
         trouble.id += QString::number(seen[trouble.id]++);
         trouble.severity = severityOf(problem);
+        trouble.counts = true;
         trouble.problem = problem;
         troubles << trouble;
     }
@@ -257,19 +251,19 @@ QList<Trouble> FindingsModel::silenced() const
         for (const Trouble &trouble : analysedTroubles(*store(), cluster)) {
             const bool excused = trouble.codes.isEmpty() ? servers.contains(trouble.facts.key)
                                                          : silence.findings.contains(trouble.facts.key);
-            if (excused && trouble.severity > Severity::Notice)
+            if (excused && trouble.counts)
                 troubles << trouble;
         }
     }
     return troubles;
 }
 
-/// Whether a gate holds its recovery back. Excused servers (severity Notice), as a master that was already replaced, do not count.
+/// Whether a gate holds its recovery back. Excused servers, such as a master that was already replaced, do not count.
 static bool isUnrecovered(const Trouble &trouble)
 {
     const bool isHeld = trouble.gate != Gate::None && trouble.gate != Gate::NotActionable && trouble.gate != Gate::Open
         && trouble.gate != Gate::RecoveryInProgress;
-    return isHeld && trouble.severity > Severity::Notice;
+    return isHeld && trouble.counts;
 }
 
 QList<Trouble> FindingsModel::shown()

@@ -12,14 +12,15 @@ struct Trouble {
     QString id; ///< the server's key and the code
     ServerFacts facts;
     QString cluster, clusterAlias;
-    ui::Severity::Value severity = ui::Severity::Notice;
+    ui::Severity::Value severity = ui::Severity::Notice; ///< higher only for a `problem`
+    bool counts = false; ///< no downtime silences it, and it is not only about the structure
     QString code, codes, sentence, why, remedy;
     ui::Gate::Value gate = ui::Gate::None;
     QString gateWhy, gateRemedy;
     QVariantList gateWhySaid, gateRemedySaid; ///< see KnownFinding
     MaybeMs since;
     QJsonObject problem; ///< of the assessment; empty for a downtime, and with a service that makes none
-    bool isSilenced() const { return facts.downtimed && severity <= ui::Severity::Notice; }
+    bool isSilenced() const { return facts.downtimed && !counts; }
     friend bool operator==(const Trouble &, const Trouble &) = default;
 };
 

@@ -16,19 +16,7 @@ auto shownParts(const Takeover &takeover)
 {
     const KnownRecovery &recovery = takeover.recovery;
     return std::tuple(recovery.uid, recovery.failedKey, recovery.successorKey, recovery.ended, recovery.acknowledged,
-                      takeover.heldKey, takeover.others);
-}
-
-/// The master whose recovery waits for the acknowledgement of this one. Dead intermediate masters do not count: writes go on.
-QString heldBy(const KnownRecovery &recovery, const FleetState &state)
-{
-    for (const KnownFinding &finding : state.findings) {
-        const KnownServerPtr server = state.find(finding.key);
-        if (server && finding.gate == ui::Gate::AntiFlapping && !finding.code.contains(u"Intermediate")
-            && concerns(recovery, state, state.clusterOf(*server)))
-            return finding.key.toString();
-    }
-    return {};
+                      takeover.others);
 }
 
 bool isToBeTold(const KnownRecovery &recovery, LocalMs now)
@@ -61,15 +49,11 @@ std::optional<Takeover> latestTakeover(const FleetState &state, LocalMs now)
 {
     std::optional<Takeover> latest;
     int count = 0;
-    const auto weight = [](const Takeover &one) {
-        return std::tuple(!one.heldKey.isEmpty(), !one.recovery.acknowledged, one.recovery.ended);
-    };
+    const auto weight = [](const Takeover &one) { return std::tuple(!one.recovery.acknowledged, one.recovery.ended); };
     for (const KnownRecovery &recovery : state.recoveries) {
-        if (!isToBeTold(recovery, now))
+        if (!isToBeTold(recovery, now) || isSuperseded(recovery, state))
             continue;
-        const Takeover one{recovery, recovery.acknowledged ? QString() : heldBy(recovery, state), 0};
-        if (one.heldKey.isEmpty() && isSuperseded(recovery, state))
-            continue;
+        const Takeover one{recovery, 0};
         ++count;
         if (!latest || weight(one) > weight(*latest))
             latest = one;

@@ -9,13 +9,12 @@ namespace baton {
 /// A takeover that the user still has to be told about.
 struct Takeover {
     KnownRecovery recovery;
-    QString heldKey; ///< a master whose recovery waits because of this one; empty for none
-    int others = 0;  ///< of the same kind
+    int others = 0; ///< of the same kind
 
     friend bool operator==(const Takeover &a, const Takeover &b);
 };
 
-/// The most important takeover: first one that holds up another recovery, then unacknowledged ones, then planned
+/// The most important takeover: first unacknowledged ones, then planned
 /// switches; of these the newest. Failovers are told for a day, switches for ten minutes. Pure.
 std::optional<Takeover> latestTakeover(const FleetState &state, LocalMs now);
 
@@ -30,7 +29,6 @@ class LatestTakeover : public QObject, public QQmlParserStatus, public StoreList
     Q_PROPERTY(QString successorKey READ successorKey NOTIFY changed)
     Q_PROPERTY(QVariant endedMs READ endedMs NOTIFY changed)
     Q_PROPERTY(bool acknowledged READ acknowledged NOTIFY changed)
-    Q_PROPERTY(QString heldKey READ heldKey NOTIFY changed)
     Q_PROPERTY(int others READ others NOTIFY changed)
 
 public:
@@ -43,7 +41,6 @@ public:
     QString successorKey() const { return m_told.recovery.successorKey; }
     QVariant endedMs() const;
     bool acknowledged() const { return m_told.recovery.acknowledged; }
-    QString heldKey() const { return m_told.heldKey; }
     int others() const { return m_told.others; }
 
 Q_SIGNALS:

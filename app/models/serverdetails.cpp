@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/models/serverdetails.h"
 
-#include "app/models/recoveriesmodel.h"
 #include "app/session/session.h"
 #include "app/state/reading.h"
 
@@ -126,7 +125,7 @@ void ServerDetails::reread()
             m_replicas << key.toString();
     }
     readFinding();
-    readRecoveries();
+    readProblems();
     Q_EMIT changed();
 }
 
@@ -153,24 +152,15 @@ void ServerDetails::readFinding()
     }
 }
 
-void ServerDetails::readRecoveries()
+void ServerDetails::readProblems()
 {
-    constexpr qsizetype kMost = 5;
-    m_recoveries.clear();
-    for (const KnownRecovery &recovery : fleet().recoveries) {
-        if (!m_isKnown || m_recoveries.size() >= kMost || !concerns(recovery, fleet(), cluster()))
-            continue;
-        m_recoveries << QVariantMap{{QStringLiteral("uid"), recovery.uid},
-                                    {QStringLiteral("code"), recovery.code},
-                                    {QStringLiteral("failedKey"), recovery.failedKey},
-                                    {QStringLiteral("successorKey"), recovery.successorKey},
-                                    {QStringLiteral("state"), int(recovery.state)},
-                                    {QStringLiteral("acknowledged"), recovery.acknowledged},
-                                    {QStringLiteral("errors"), recovery.errors},
-                                    {QStringLiteral("lostReplicas"), recovery.lostReplicas},
-                                    {QStringLiteral("planned"), recovery.planned},
-                                    {QStringLiteral("startedMs"), orNull(recovery.started)}};
+    QVariantList problems;
+    for (const QJsonObject &problem : m_isKnown ? fleet().problemsOf(cluster()) : QList<QJsonObject>()) {
+        if (problem[u"servers"].toArray().contains(m_key))
+            problems << problem;
     }
+    if (std::exchange(m_assessedProblems, problems) != problems)
+        Q_EMIT assessedProblemsChanged();
 }
 
 } // namespace baton

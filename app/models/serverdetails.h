@@ -84,7 +84,7 @@ class ServerDetails : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(QVariantList gateWhySaid READ gateWhySaid NOTIFY changed)
     Q_PROPERTY(QVariantList gateRemedySaid READ gateRemedySaid NOTIFY changed)
     Q_PROPERTY(QVariantList witnesses READ witnesses NOTIFY changed)
-    Q_PROPERTY(QVariantList recoveries READ recoveries NOTIFY changed)
+    Q_PROPERTY(QVariantList assessedProblems READ assessedProblems NOTIFY assessedProblemsChanged)
 
 public:
     ServerDetails();
@@ -166,12 +166,14 @@ public:
     QVariantList gateWhySaid() const { return m_finding.gateWhySaid; }
     QVariantList gateRemedySaid() const { return m_finding.gateRemedySaid; }
     QVariantList witnesses() const { return m_witnesses; }
-    QVariantList recoveries() const { return m_recoveries; }
+    /// Those of its cluster's assessment that name it, the most urgent first.
+    QVariantList assessedProblems() const { return m_assessedProblems; }
 
 Q_SIGNALS:
     void keyChanged();
     void watchedChanged();
     void changed();
+    void assessedProblemsChanged();
 
 protected:
     void refresh(const Changes &changes) override;
@@ -184,7 +186,7 @@ private:
     void takeFetched(const ApiAnswer &answer);
     void reread();
     void readFinding();
-    void readRecoveries();
+    void readProblems();
 
     QString m_key;
     QTimer m_fetching;
@@ -197,7 +199,7 @@ private:
     ServerFacts m_facts;
     KnownFinding m_finding;
     QStringList m_replicas;
-    QVariantList m_witnesses, m_recoveries;
+    QVariantList m_witnesses, m_assessedProblems;
 };
 
 } // namespace baton

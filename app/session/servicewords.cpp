@@ -24,6 +24,7 @@ const QList<Joint> &joints()
 {
     static const QList<Joint> all{
         {QStringLiteral("; "), QStringLiteral("；")},
+        {QStringLiteral(": "), QStringLiteral("：")},
         {QStringLiteral(", then "), QStringLiteral("，")},
         {QStringLiteral(", "), QStringLiteral("，")},
     };

@@ -381,14 +381,14 @@ void Session::refresh(const Changes &changes)
     const QList<Trouble> troubles = troublesOf(m_store);
     m_worstCluster = troubles.value(0).cluster;
     for (const Trouble &trouble : troubles) {
-        problems += trouble.severity > Severity::Notice;
+        problems += int(trouble.counts);
         worst = std::max(worst, trouble.severity);
     }
     m_problemCount = problems;
     m_worst = worst;
-    m_obstacle = Obstacle::None;
-    for (const QString &cluster : feedState().members.keys())
-        m_obstacle = std::max(m_obstacle, m_store.digest(cluster).summary.obstacle);
+    m_lacksAssessment = std::ranges::any_of(feedState().members.keys(), [this](const QString &cluster) {
+        return !m_store.digest(cluster).summary.isAssessed;
+    });
     Q_EMIT countsChanged();
 }
 

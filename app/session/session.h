@@ -49,7 +49,7 @@ class Session final : public QObject, public StoreListener
     Q_PROPERTY(int worst READ worst NOTIFY countsChanged)
     Q_PROPERTY(bool assessed READ isAssessed NOTIFY countsChanged)
     Q_PROPERTY(QString worstCluster MEMBER m_worstCluster NOTIFY countsChanged)
-    Q_PROPERTY(int obstacle READ obstacle NOTIFY countsChanged)
+    Q_PROPERTY(bool lacksAssessment MEMBER m_lacksAssessment NOTIFY countsChanged)
 
 public:
     /// Both outlive the session. The settings keep the last address and user, never a password.
@@ -104,10 +104,6 @@ public:
     int problemCount() const { return m_problemCount; }
     int worst() const { return m_worst; }
     bool isAssessed() const { return m_store.state().isAssessed; }
-    int obstacle() const
-    {
-        return node().recoveriesDisabled ? std::max(ui::Obstacle::SwitchedOff, m_obstacle) : m_obstacle;
-    }
 
     /// The operations of the connected service; those of the demo fleet are made up. Null while disconnected.
     const ApiClient *api() const { return m_api ? &*m_api : nullptr; }
@@ -174,7 +170,7 @@ private:
     int m_problemCount = 0;
     ui::Severity::Value m_worst = ui::Severity::Ok;
     QString m_worstCluster;
-    ui::Obstacle::Value m_obstacle = ui::Obstacle::None; ///< the worst of a cluster
+    bool m_lacksAssessment = false; ///< of some cluster
 };
 
 void giveSession(QQmlEngine &engine, Session &session);

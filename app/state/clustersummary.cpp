@@ -6,15 +6,16 @@ namespace baton {
 
 using namespace ui;
 
-Severity::Value severityOf(const KnownFinding &finding)
+int precedenceOf(const KnownFinding &finding)
 {
     if (finding.isInexcusable())
-        return Severity::Critical;
-    if (finding.downtimed || finding.onlyStructure())
-        return Severity::Notice;
-    const bool grave = finding.actionable || finding.code.startsWith(u"Unreachable") || finding.code.startsWith(u"Dead")
-        || finding.code.startsWith(u"All");
-    return grave ? Severity::Critical : Severity::Warning;
+        return 3;
+    return finding.onlyStructure() ? 0 : 1 + int(finding.actionable);
+}
+
+bool hasFault(const ServerFacts &facts)
+{
+    return facts.lostInRecovery || (!facts.downtimed && (facts.state != ServerState::Ok || !facts.problems.isEmpty()));
 }
 
 namespace {
@@ -23,8 +24,7 @@ void count(ClusterSummary &summary, const ServerFacts &facts)
 {
     ++summary.serverCount;
     summary.downtimedCount += facts.downtimed;
-    summary.problemCount += facts.severity > Severity::Notice;
-    summary.severity = std::max(summary.severity, facts.severity);
+    summary.problemCount += int(hasFault(facts));
     if (facts.downtimed && !facts.lostInRecovery)
         return;
     summary.unreachableCount += facts.state >= ServerState::Refusing;
@@ -44,75 +44,17 @@ bool isBetterMaster(const ServerFacts &a, const ServerFacts &b)
     return a.key < b.key;
 }
 
-void takeFinding(ClusterSummary &summary, const KnownFinding &finding, Severity::Value &worst)
+void takeFinding(ClusterSummary &summary, const KnownFinding &finding, int &first)
 {
-    const Severity::Value severity = severityOf(finding);
-    summary.severity = std::max(summary.severity, severity);
-    if (!summary.codeFrom.isEmpty() && severity <= worst)
+    if (precedenceOf(finding) <= first)
         return;
-    worst = severity;
+    first = precedenceOf(finding);
     summary.codeFrom = finding.key.toString();
     summary.code = finding.mainCode();
     summary.sentence = finding.sentence;
     summary.gate = finding.gate;
     summary.gateWhy = finding.gateWhy;
     summary.gateWhySaid = finding.gateWhySaid;
-}
-
-bool isSilentlyUnhealthy(const ServerFacts &facts)
-{
-    return facts.state != ServerState::Ok && facts.severity <= Severity::Notice;
-}
-
-/// The worst obstacle of a cluster that is not ready.
-Obstacle::Value obstacleAmong(const QVariantList &blockers)
-{
-    Obstacle::Value found = Obstacle::SwitchedOff;
-    for (const QVariant &blocker : blockers) {
-        const auto gate = valueOf(blocker.toMap()[QStringLiteral("gate")].toString(), ui::Gate::Other);
-        if (gate == ui::Gate::GloballyDisabled)
-            continue;
-        if (gate == ui::Gate::Paused)
-            return Obstacle::Paused;
-        if (gate == ui::Gate::FailoverBrake)
-            return Obstacle::Braked;
-        if (gate != ui::Gate::AntiFlapping)
-            return Obstacle::NoSuccessor;
-        found = Obstacle::HeldByRecovery;
-    }
-    return blockers.isEmpty() ? Obstacle::NoSuccessor : found;
-}
-
-Obstacle::Value obstacleOf(const FleetState &state, const ClusterSummary &summary,
-                           const QHash<InstanceKey, ServerFacts> &members)
-{
-    const auto hasReplicas = [](const ServerFacts &facts) { return facts.replicaCount > 0; };
-    const auto takesWrites = [](const ServerFacts &facts) {
-        return facts.isTop() && !facts.readOnly && facts.state < ServerState::Hanging
-            && facts.state != ServerState::Offline;
-    };
-    // A master that replicates from a server elsewhere may be read-only on purpose: all writes can come from there.
-    const auto isFed = [](const ServerFacts &facts) {
-        return facts.role == ServerRole::Master && !facts.master.isEmpty();
-    };
-    const auto isInGroup = [](const ServerFacts &facts) { return !facts.group.isEmpty(); };
-    const auto isSwitching = [&state](const ServerFacts &facts) {
-        return facts.isTop() && state.isInSwitchover(facts.key);
-    };
-    const bool isGroup = std::any_of(members.begin(), members.end(), isInGroup);
-    if (std::any_of(members.begin(), members.end(), isSwitching))
-        return Obstacle::Switchover;
-    if (!isGroup && std::none_of(members.begin(), members.end(), hasReplicas))
-        return members.size() > 1 ? Obstacle::NoSuccessor : Obstacle::None;
-    if (std::none_of(members.begin(), members.end(), takesWrites)
-        && std::none_of(members.begin(), members.end(), isFed))
-        return Obstacle::NoWriter;
-    if (summary.readiness && !summary.readiness->ready)
-        return obstacleAmong(summary.readiness->blockers);
-    if (summary.readiness)
-        return summary.readiness->lacksProtection ? Obstacle::Unprotected : Obstacle::None;
-    // A replication group elects its own master.
-    return isGroup ? Obstacle::None : Obstacle::NotTold;
 }
 
 /// A cluster takes the name of its new master before the recovery ends.
@@ -127,7 +69,7 @@ bool isRecovering(const FleetState &state, const QString &cluster)
 bool isReadinessOutdated(const ClusterSummary &summary)
 {
     const bool saysSo = summary.readiness && summary.readiness->statement[u"outcome"].toString() == u"replacing";
-    return !saysSo && (summary.recovering || summary.obstacle == Obstacle::Switchover);
+    return !saysSo && (summary.recovering || summary.switching);
 }
 
 void takeAssessment(ClusterSummary &summary, const FleetState &state)
@@ -141,8 +83,8 @@ void takeAssessment(ClusterSummary &summary, const FleetState &state)
     summary.cause = cause == problems.cend() ? summary.problem : *cause;
     summary.problemCount = int(problems.size());
     summary.severity = problems.isEmpty() ? Severity::Ok : severityOf(summary.problem);
-    if (summary.obstacle != Obstacle::Switchover)
-        summary.obstacle = state.assessments.contains(summary.name) ? Obstacle::None : Obstacle::NotTold;
+    summary.isAssessed = state.assessments.contains(summary.name);
+    summary.figures = state.assessments.value(summary.name).figures;
 }
 
 } // namespace
@@ -164,20 +106,18 @@ ClusterSummary summaryOf(const FleetState &state, const QString &cluster,
     summary.name = cluster;
     summary.alias = state.aliasOf(cluster);
     summary.domain = known.domain;
-    if (const auto readiness = state.readiness.constFind(cluster); readiness != state.readiness.cend()) {
+    if (const auto readiness = state.readiness.constFind(cluster); readiness != state.readiness.cend())
         summary.readiness = *readiness;
-        if (const KnownServerPtr successor = state.find(readiness->successorKey))
-            summary.successorTitle = titleOf(*successor);
-    }
     const ServerFacts *master = nullptr;
-    Severity::Value worst = Severity::Ok;
+    int first = -1;
     for (const ServerFacts &facts : members) {
         count(summary, facts);
+        summary.switching = summary.switching || (facts.isTop() && state.isInSwitchover(facts.key));
         if (facts.isTop() && (!master || isBetterMaster(facts, *master)))
             master = &facts;
         for (const KnownFinding &finding : state.findingsOf(facts.key)) {
             if (!facts.downtimed || finding.isInexcusable()) // downtime silences
-                takeFinding(summary, finding, worst);
+                takeFinding(summary, finding, first);
         }
     }
     if (master) {
@@ -185,13 +125,8 @@ ClusterSummary summaryOf(const FleetState &state, const QString &cluster,
         summary.masterTitle = master->title;
     }
     summary.recovering = isRecovering(state, cluster);
-    summary.obstacle = obstacleOf(state, summary, members);
     if (isReadinessOutdated(summary))
         summary.readiness.reset();
-    if (summary.readiness && summary.readiness->statement.value(u"level").toString() == u"critical")
-        summary.severity = Severity::Critical;
-    if (std::any_of(members.begin(), members.end(), isSilentlyUnhealthy))
-        summary.obstacle = std::max(summary.obstacle, Obstacle::Degraded);
     if (state.isAssessed)
         takeAssessment(summary, state);
     return summary;

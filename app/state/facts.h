@@ -61,7 +61,10 @@ QString titleOf(const FleetState &state, const InstanceKey &key);
 /// How many servers of the cluster name each as their master.
 QHash<InstanceKey, int> replicaCounts(const FleetState &state, const QString &cluster);
 
-ui::Severity::Value severityOf(const KnownFinding &finding);
+/// Of several analysis results, the one with the highest number is shown first.
+int precedenceOf(const KnownFinding &finding);
+/// Whether it does not work as it should, and no operator's downtime explains that.
+bool hasFault(const ServerFacts &facts);
 /// For a problem of an assessment.
 inline ui::Severity::Value severityOf(const QJsonObject &problem)
 {
@@ -73,20 +76,20 @@ struct ClusterSummary {
     QString name, alias, domain;
     int serverCount = 0;
     QString masterKey, masterTitle;
-    ui::Severity::Value severity = ui::Severity::Ok;
-    QString codeFrom;       ///< the server with the most severe finding
-    QString code, sentence; ///< of that finding
+    ui::Severity::Value severity = ui::Severity::Ok; ///< of `problem`
+    QString codeFrom;                                ///< the server with the first finding
+    QString code, sentence;                          ///< of that finding
     ui::Gate::Value gate = ui::Gate::None;
     QString gateWhy;
     QVariantList gateWhySaid; ///< see KnownFinding
     std::optional<KnownReadiness> readiness;
-    QString successorTitle;
     std::optional<qint64> worstLagSeconds;
     int problemCount = 0, downtimedCount = 0, unreachableCount = 0, notReplicatingCount = 0, laggingCount = 0;
-    bool recovering = false;
+    bool recovering = false, switching = false;
+    bool isAssessed = false;
     QJsonObject problem; ///< the most urgent one of the assessment
     QJsonObject cause;   ///< the first one about the same server that has a next step; it may be `problem`
-    ui::Obstacle::Value obstacle = ui::Obstacle::None;
+    QJsonObject figures; ///< of the assessment
 
     friend bool operator==(const ClusterSummary &, const ClusterSummary &) = default;
 };

@@ -53,7 +53,7 @@ QList<KnownFinding> FleetState::findingsOf(const InstanceKey &key) const
     QList<KnownFinding> list = findings.values(key);
     list.removeIf([&](const KnownFinding &one) { return one.mainCode() == kNoWriterCode && isInSwitchover(key); });
     std::sort(list.begin(), list.end(), [](const KnownFinding &a, const KnownFinding &b) {
-        return std::pair(severityOf(b), a.code) < std::pair(severityOf(a), b.code);
+        return std::pair(precedenceOf(b), a.code) < std::pair(precedenceOf(a), b.code);
     });
     return list;
 }

@@ -51,12 +51,11 @@ struct KnownReadiness {
     QString successorKey;
     bool ready = false;
     qint64 expectedMs = 0, worstMs = 0;
-    QVariantList blockers;        ///< `{gate, why, remedy, whySaid, remedySaid}`, as told
-    QVariantList checks;          ///< the doctor's `{rule, severity, servers, consequence, remedy}`, worst first
-    bool isBrief = false;         ///< known only from a summary, without `checks`
-    QJsonObject statement{};      ///< see clusterStatement(); a service before 0.10.0 sends none
-    QString text{};               ///< the service's readiness line, which is shown if there is no statement
-    bool lacksProtection = false; ///< a policy is configured, and the cluster is not protected
+    QVariantList blockers;   ///< `{gate, why, remedy, whySaid, remedySaid}`, as told
+    QVariantList checks;     ///< the doctor's `{rule, severity, servers, consequence, remedy}`, worst first
+    bool isBrief = false;    ///< known only from a summary, without `checks`
+    QJsonObject statement{}; ///< see clusterStatement(); a service before 0.10.0 sends none
+    QString text{};          ///< the service's readiness line, which is shown if there is no statement
     bool operator==(const KnownReadiness &) const = default;
 };
 
@@ -73,6 +72,7 @@ struct KnownAssessment {
     QList<QJsonObject> problems; ///< as told, the most urgent first
     QStringList detached;        ///< servers that belong to the cluster, and are outside its tree
     QList<InstanceKey> servers;  ///< those that have a verdict
+    QJsonObject figures{};       ///< as told
 };
 
 /// 3 for `failed`, 2 for `not-ready`, 1 for the others.

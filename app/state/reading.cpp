@@ -207,8 +207,6 @@ KnownCluster FeedReader::cluster(const QJsonObject &json) const
 
 KnownReadiness FeedReader::readiness(const QJsonObject &json) const
 {
-    const QJsonObject protection = json[u"protection"].toObject();
-    const auto isPolicy = [](const QJsonValue &name) { return name.isString() && name.toString() != u"unmanaged"; };
     return {keyText(json[u"successor"]),
             json[u"ready"].toBool(),
             json[u"expectedOutageMs"].toInteger(),
@@ -217,8 +215,7 @@ KnownReadiness FeedReader::readiness(const QJsonObject &json) const
             json[u"checks"].toArray().toVariantList(),
             json.contains(u"briefChecks"),
             json[u"statement"].toObject(),
-            json[u"text"].toString(),
-            isPolicy(protection[u"configured"]) && protection[u"state"].toString() != u"protected"};
+            json[u"text"].toString()};
 }
 
 static void readEvidence(KnownFinding &finding, const QJsonObject &evidence, LocalMs now)

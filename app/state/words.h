@@ -115,26 +115,6 @@ enum Value {
 Q_ENUM_NS(Value)
 } // namespace Gate
 
-/// Why a cluster would not survive the loss of its master, though all its servers may be well. Ordered: the worst last.
-namespace Obstacle {
-Q_NAMESPACE
-QML_NAMED_ELEMENT(Obstacle)
-enum Value {
-    None,
-    Degraded,       ///< a server is not healthy and is no listed problem: it is in downtime, or was never reached
-    NotTold,        ///< the service has not said which replica would take over
-    Unprotected,    ///< although a durability policy is configured
-    Switchover,     ///< one is running
-    NoSuccessor,    ///< no replica would take over
-    Paused,         ///< by pause-failover
-    HeldByRecovery, ///< until the last recovery is acknowledged
-    Braked,         ///< the failover brake is engaged
-    SwitchedOff,    ///< recoveries are, for all clusters
-    NoWriter,       ///< no master takes writes
-};
-Q_ENUM_NS(Value)
-} // namespace Obstacle
-
 namespace Testimony {
 Q_NAMESPACE
 QML_NAMED_ELEMENT(Testimony)

@@ -12,7 +12,7 @@ Rectangle {
     implicitWidth: Math.max(height, label.implicitWidth + Theme.gap)
     implicitHeight: 4 * Theme.unit
     radius: height / 2
-    color: severity === "critical" ? Theme.color.critical : Theme.color.warning
+    color: severity === "critical" ? Theme.color.critical : severity === "warning" ? Theme.color.warning : Theme.color.muted
     BText {
         id: label
         anchors.centerIn: parent

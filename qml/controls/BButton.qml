@@ -15,6 +15,7 @@ Button {
     property bool dangerous: false
     property bool on: false ///< the state that it stands for holds now (its panel is open, its choice is selected)
     property bool cuts: false ///< its text is a name, which may be cut off
+    property bool wraps: false ///< its text takes several lines if it is narrower than that
     property bool small: false
     property string tip
     /// Why it cannot be used now: it is grey, and says so. Unlike one that is not `enabled` it gets the focus, and signals its click.
@@ -22,8 +23,8 @@ Button {
 
     readonly property color ink: !enabled || whyNot !== "" ? Theme.color.muted : primary ? Theme.color.onAccent : dangerous ? Theme.color.critical : Theme.color.text
 
-    implicitHeight: small ? 6 * Theme.unit : Theme.row
-    implicitWidth: Math.max(implicitHeight, contentItem.implicitWidth + leftPadding + rightPadding)
+    implicitHeight: Math.max(small ? 6 * Theme.unit : Theme.row, wraps ? label.implicitHeight + Theme.gap : 0)
+    implicitWidth: Math.max(small ? 6 * Theme.unit : Theme.row, contentItem.implicitWidth + leftPadding + rightPadding)
     leftPadding: text === "" || small ? Theme.gap : Theme.pad
     rightPadding: leftPadding
     topPadding: 0
@@ -56,6 +57,7 @@ Button {
             anchors.verticalCenter: parent.verticalCenter
             text: button.text
             cuts: button.cuts
+            wrapMode: button.wraps ? Text.Wrap : Text.NoWrap
             font.pixelSize: button.font.pixelSize
             font.weight: button.primary || button.font.pixelSize > Theme.body ? Font.DemiBold : Font.Normal
             color: button.ink

@@ -11,11 +11,13 @@ Rectangle {
     property string code ///< is copied with the text
     property bool showsCode: false ///< it means something to an operator, as the number of a server's error does
     property string text
+    property bool quiet: false ///< it is a fact, whose severity is stated elsewhere
+    readonly property color ink: quiet ? Theme.color.muted : Theme.color.critical
     readonly property string whole: code === "" ? text : code + ": " + text
 
     implicitHeight: content.implicitHeight + 2 * Theme.pad
     radius: Theme.radius
-    color: Theme.color.criticalGround
+    color: quiet ? Theme.color.window : Theme.color.criticalGround
     visible: text !== ""
     Accessible.role: Accessible.AlertMessage
     Accessible.name: whole
@@ -26,14 +28,14 @@ Rectangle {
         columns: 3
         columnSpacing: Theme.gap
         rowSpacing: Theme.unit
-        Icon { name: "notReplicating"; color: Theme.color.critical; size: 14; weight: 2 }
+        Icon { name: "notReplicating"; color: note.ink; size: 14; weight: 2 }
         BText {
             Layout.fillWidth: true
             text: note.showsCode ? note.code : qsTr("Error")
             code: note.showsCode
             font.pixelSize: Theme.small
             font.weight: Font.DemiBold
-            color: Theme.color.critical
+            color: note.ink
         }
         CopyButton {
             objectName: "copyError"

@@ -13,6 +13,9 @@ Column {
     property string cluster
     readonly property QtObject facts: finder.current
     readonly property var readiness: facts?.readiness ?? null
+    /// What the headline above the drawing says, and so is not repeated here.
+    readonly property bool hasHeadline: Navigation.page === "topology" && Session.state === SessionState.Live
+    readonly property var headlined: hasHeadline && facts?.problem ? Array.from(new Set([facts.problem.text, facts.cause?.text])) : []
     readonly property bool isWatched: visible && Session.state === SessionState.Live
 
     objectName: "clusterInspector"
@@ -43,17 +46,24 @@ Column {
         onClicked: Navigation.openCluster(view.cluster)
     }
     InspectorPart {
+        objectName: "nextStep"
         width: parent.width
-        title: qsTr("Problems")
-        BText {
-            readonly property string obstacle: view.facts === null ? "" : Words.obstacle(view.facts.obstacle)
-            objectName: "clusterVerdict"
+        title: qsTr("What to do")
+        visible: view.headlined.length > 0 && !advice.isEmpty
+        NextStep {
+            id: advice
             width: parent.width
-            visible: problems.count === 0
-            text: obstacle !== "" ? obstacle : qsTr("No problems.")
-            color: Theme.color.muted
-            wrapMode: Text.Wrap
+            ink: Theme.color.text
+            cluster: view.cluster
+            problem: view.facts?.cause ?? null
+            // A step that can lose rows stands only beside the safe way.
+            shown: problem?.riskyCommand ? [] : [Statements.sequel(view.facts)?.text, problem?.commands[0]?.line]
         }
+    }
+    InspectorPart {
+        width: parent.width
+        title: view.headlined.length > 0 ? qsTr("Other problems") : qsTr("Problems")
+        visible: problems.count > view.headlined.length
         ListView {
             id: problems
             x: -Theme.gap
@@ -63,32 +73,30 @@ Column {
             interactive: contentHeight > height
             model: FindingsModel { cluster: view.cluster }
             ScrollBar.vertical: VBar {}
-            delegate: FindingRow { width: ListView.view.width }
+            delegate: FindingRow {
+                width: ListView.view.width
+                height: isHeadlined ? 0 : implicitHeight
+                visible: !isHeadlined
+                readonly property bool isHeadlined: view.headlined.includes(problem?.text)
+            }
         }
-    }
-    ClusterStatement { width: parent.width; facts: view.facts }
-    GateNote {
-        width: parent.width
-        gate: Session.assessed || view.facts === null || view.facts.recovering || Statements.has(view.facts.statement, view.facts.gateWhy) ? Gate.None : view.facts.gate
-        why: view.facts === null ? "" : Phrases.of(view.facts.gateWhySaid, view.facts.gateWhy)
     }
     InspectorPart {
         width: parent.width
         title: qsTr("Status")
         visible: view.facts !== null
         FactRow { width: parent.width; name: qsTr("Domain"); value: view.facts === null ? "" : view.facts.domain }
-        FactRow { width: parent.width; name: qsTr("Servers"); value: view.facts === null ? "" : view.facts.serverCount }
         LinkRow {
             width: parent.width
             name: qsTr("Master")
             value: view.facts === null ? "" : view.facts.masterTitle
             key: view.facts === null ? "" : view.facts.masterKey
         }
-        FactRow { width: parent.width; name: qsTr("Max lag"); value: view.facts === null ? "" : Format.lag(view.facts.worstLagSeconds); digits: true }
+        FactRow { width: parent.width; name: qsTr("Max lag"); value: view.facts === null || view.hasHeadline ? "" : Format.lag(view.facts.worstLagSeconds); digits: true }
         FactRow {
             width: parent.width
             name: qsTr("Failover time")
-            value: view.readiness?.ready ? qsTr("%1, at worst %2").arg(Format.milliseconds(view.readiness.expectedMs)).arg(Format.milliseconds(view.readiness.worstMs)) : ""
+            value: view.isWatched && view.readiness?.ready ? qsTr("%1, at worst %2").arg(Format.milliseconds(view.readiness.expectedMs)).arg(Format.milliseconds(view.readiness.worstMs)) : ""
         }
     }
     Flow {
@@ -101,10 +109,11 @@ Column {
             text: qsTr("Switchover…")
             onClicked: Navigation.act(view.facts?.masterKey ?? "", "graceful-master-takeover-auto", "")
         }
-        BButton { objectName: "rollingRestart"; small: true; text: qsTr("Rolling restart…"); onClicked: Navigation.dialog = "rolling-restart" }
-        BButton { objectName: "scheduleSwitchover"; small: true; text: qsTr("Schedule switchover…"); onClicked: Navigation.dialog = "schedule-switchover" }
+        BButton { objectName: "rollingRestart"; visible: ServiceState.offers("rolling-restart"); small: true; text: qsTr("Rolling restart…"); onClicked: Navigation.dialog = "rolling-restart" }
+        BButton { objectName: "scheduleSwitchover"; visible: ServiceState.offers("schedule-switchover"); small: true; text: qsTr("Schedule switchover…"); onClicked: Navigation.dialog = "schedule-switchover" }
         BButton {
             objectName: "pauseFailover"
+            visible: ServiceState.offers("pause")
             small: true
             text: ServiceState.pauseOf(view.cluster) === null ? qsTr("Pause failover…") : qsTr("Resume failover…")
             onClicked: Navigation.dialog = "pause"
@@ -114,16 +123,7 @@ Column {
     JobsPart { width: parent.width; jobs: JobsModel { subject: view.cluster; active: view.isWatched } }
     CurvesPart { width: parent.width; curves: history; measure: "lagSeconds"; title: qsTr("Lag over time") }
     CheckupPart { width: parent.width; checks: view.readiness?.checks ?? [] }
-    InspectorPart {
-        width: parent.width
-        title: qsTr("Recoveries")
-        visible: recoveries.count > 0
-        Repeater {
-            id: recoveries
-            model: RecoveriesModel { cluster: view.cluster }
-            delegate: RecoveryLine { width: parent.width }
-        }
-    }
+    RecoveriesPart { width: parent.width; cluster: view.cluster }
     PoolsPart { width: parent.width; cluster: view.cluster; active: view.isWatched }
     CurvesPart { width: parent.width; curves: history; measure: "answerMs"; title: qsTr("Response time") }
 }

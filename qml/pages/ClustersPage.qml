@@ -40,6 +40,7 @@ FocusScope {
             }
             BButton {
                 objectName: "addServer"
+                visible: ServiceState.offers("discover")
                 iconName: "plus"
                 text: qsTr("Add cluster")
                 tip: qsTr("Discover a cluster from one of its servers")

@@ -34,7 +34,7 @@ Column {
         visible: Session.serverCount > 0
         BText {
             width: parent.width
-            visible: problems.count === 0 && unready.count === 0
+            visible: problems.count === 0
             text: Words.doubt() !== "" ? Words.doubt() : qsTr("No problems.")
             color: Theme.color.muted
             wrapMode: Text.Wrap
@@ -50,22 +50,8 @@ Column {
             ScrollBar.vertical: VBar {}
             delegate: FindingRow { width: ListView.view.width }
         }
-        UnreadyClusters { id: unready; x: -Theme.gap; width: view.width + 2 * Theme.gap }
     }
-    InspectorPart {
-        width: parent.width
-        title: qsTr("Recoveries")
-        visible: recoveries.count > 0
-        Repeater {
-            id: recoveries
-            model: RecoveriesModel {}
-            delegate: RecoveryLine {
-                required property int index
-                width: parent.width
-                visible: index < 5
-            }
-        }
-    }
+    RecoveriesPart { width: parent.width }
     BText {
         width: parent.width
         text: qsTr("Select a cluster or a server to see its details.")

@@ -206,7 +206,7 @@ FocusScope {
         if (current === null)
             return []
         return [
-            [current.clusterAlias, Words.occasion(current), Words.result(current)].join(" · "),
+            [current.clusterAlias, Words.occasion(current), Words.result(current, dossier.plan.knownLoss)].join(" · "),
             current.startedMs === null ? "" : qsTr("Started at %1").arg(Format.dateTime(current.startedMs)),
             current.tookMs === null ? "" : qsTr("Duration: %1").arg(Format.milliseconds(current.tookMs)),
             current.lostReplicas.length === 0 ? "" : qsTr("Lost replicas: %1").arg(current.lostReplicas.join(", ")),

@@ -5,12 +5,11 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// Everything about one server: what it is, how it fares and why, and what Baton will do.
+/// Everything about one server: its problems first, then what can be done with it, then its facts.
 Column {
     id: view
 
     property alias key: server.key
-    readonly property bool bad: server.severity >= Severity.Warning
     readonly property bool isTop: Words.isTopRole(server.role)
 
     objectName: "serverInspector"
@@ -45,47 +44,33 @@ Column {
             width: parent.width
             topPadding: Theme.unit
             spacing: Theme.unit
-            BChip { text: Words.role(server.role) }
+            BChip { visible: server.role !== ServerRole.Orphan; text: Words.role(server.role) }
             BChip {
                 objectName: "stateChip"
-                iconName: server.state === ServerState.Ok ? "ok" : Words.stateIcon(server.state)
+                visible: server.state !== ServerState.Ok
+                iconName: Words.stateIcon(server.state)
                 text: Words.status(server)
                 severity: Words.severityName(server.severity)
             }
-            BChip { visible: server.readOnly; iconName: view.isTop ? "readOnly" : ""; text: qsTr("read-only"); severity: view.isTop ? "warning" : "" }
-            BChip { visible: !server.readOnly && !view.isTop && server.state < ServerState.Refusing; text: qsTr("writable"); severity: "warning" }
+            BChip { visible: server.state < ServerState.Refusing; text: server.readOnly ? qsTr("read-only") : qsTr("writable") }
         }
     }
+    ServerProblems { width: parent.width; server: server }
+    DrainsPart { width: parent.width; concerns: one => Array.from(one.servers).includes(server.key) }
     ServerActions { width: parent.width }
-    BText {
-        objectName: "stateSentence"
-        width: parent.width
-        text: Format.unbroken(StateSentence.of(server))
-        visible: text !== ""
-        wrapMode: Text.Wrap
-        color: view.bad ? Words.severityInk(server.severity, Theme.color) : Theme.color.text
-    }
     ErrorNote {
         objectName: "serverError"
         width: parent.width
         code: server.errorNumber > 0 ? qsTr("Error %1").arg(server.errorNumber) : ""
         showsCode: code !== ""
+        quiet: true
         text: server.errorText
     }
-    Column {
-        objectName: "sqlRemedies"
-        width: parent.width
-        spacing: Theme.gap
-        visible: server.errorText !== "" && server.applier === "stopped" && server.state === ServerState.NotReplicating
-        Remark { width: parent.width; text: qsTr("Fix the cause, then start replication. Skipping the transaction makes this replica inconsistent with its master.") }
-        ActRow { width: parent.width; server: server; verbs: ["start-replica", "skip-query"] }
-    }
     ServerMarksList { width: parent.width; server: server }
-    DrainsPart { width: parent.width; concerns: one => Array.from(one.servers).includes(server.key) }
     LagPart { width: parent.width; server: server; curves: history }
     FindingPart { width: parent.width; server: server }
-    WitnessPart { width: parent.width; witnesses: server.witnesses }
-    RecoveriesPart { width: parent.width; recoveries: server.recoveries }
+    WitnessPart { width: parent.width; witnesses: Session.assessed && server.lostMs === null ? [] : server.witnesses }
+    RecoveriesPart { width: parent.width; cluster: server.cluster }
     FactsPart { width: parent.width; server: server }
     CurvesPart { width: parent.width; curves: history; measure: "answerMs"; title: qsTr("Response time") }
 }

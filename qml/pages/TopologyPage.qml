@@ -5,7 +5,7 @@ import QtQuick.Layouts
 import Baton
 import Baton.Ui
 
-/// One cluster, drawn live: its summary, its statement, the drawing.
+/// One cluster, drawn live: its headline, its figures, the drawing.
 FocusScope {
     id: page
 
@@ -52,14 +52,9 @@ FocusScope {
             }
             ViewButton { id: view; canvas: past.item?.canvas ?? drawing }
         }
-        StatementLine {
-            Layout.fillWidth: true
-            Layout.leftMargin: Theme.gap + Theme.pad
-            Layout.rightMargin: Theme.wide
-            Layout.topMargin: -Theme.unit
-            Layout.preferredHeight: 7 * Theme.unit
-            cluster: Navigation.travels ? null : page.facts
-        }
+        ClusterHeadline { Layout.fillWidth: true; visible: !Navigation.travels; facts: page.facts }
+        Rectangle { Layout.fillWidth: true; visible: figures.visible; implicitHeight: 1; color: Theme.color.line }
+        ClusterFigures { id: figures; Layout.fillWidth: true; visible: !Navigation.travels && Session.assessed; figures: page.facts?.figures ?? null }
         Rectangle { Layout.fillWidth: true; implicitHeight: 1; color: Theme.color.line }
         SavedNote { Layout.fillWidth: true; Layout.margins: Theme.gap; files: view.files }
         Loader {
@@ -85,6 +80,12 @@ FocusScope {
                 stale: page.stale
                 onClusterChanged: Navigation.cluster = cluster // it follows a cluster that a recovery renamed
                 onLeaving: Navigation.page = "clusters"
+                onDrainRequested: (kind, name) => {
+                    if (ServiceState.drainOf(kind, name) === null)
+                        page.commands.drain(kind, name)
+                    else
+                        page.commands.undrain(kind, name)
+                }
                 Keys.forwardTo: picking
             }
             ServerPicking { id: picking; anchors.fill: parent; canvas: drawing; commands: page.commands }
@@ -104,6 +105,8 @@ FocusScope {
         if (facts === null)
             return ""
         const parts = [qsTr("%n server(s)", "", facts.serverCount)]
+        if (facts.figures)
+            return parts[0]
         if (drawing.topology.groupFrames.length > 0)
             return parts.concat(qsTr("the group elects its own primaries")).join(", ")
         if (facts.masterTitle !== "")

@@ -55,9 +55,16 @@ QtObject {
     }
     /// For the names of files.
     function stamp(time) { return Qt.formatDateTime(new Date(time), "yyyyMMdd-HHmmss") }
-    /// Keeps `host:port` and GTIDs on one line, by word joiners. For display only.
+    /// Keeps `host:port` and GTIDs on one line, by word joiners. A name or a setting that is too long for a panel may break
+    /// between its parts. For display only.
     function unbroken(text) {
-        return text.replace(/[\w.-]+(:[\d-]+)+|\b\d+-\d+-\d+\b/g, name => name.replace(/[-.:]/g, "$&\u2060"))
+        return text.replace(/[\w.-]+(:[\d-]+)+|\b\d+-\d+-\d+\b/g, name => name.replace(/[-.:]/g, name.length > 30 ? "$&\u200b" : "$&\u2060"))
+            .replace(/[A-Za-z]{30,}/g, setting => setting.replace(/([a-z])([A-Z])/g, "$1\u200b$2"))
+    }
+
+    /// Names the known servers as their cards do. Commands keep `host:port`.
+    function titled(text) {
+        return text.replace(/`[^`]*`|\s-[id] \S+|[\w.-]+:\d+/g, found => /^[`\s]/.test(found) ? found : Session.titleOf(found))
     }
     /// A GTID set with a line for each source. A UUID fills the inspector's width, so its intervals stand below it.
     function gtids(set) { return set.replace(/,\s*/g, ",\n").replace(/([0-9a-f]{12}):/gi, "$1:\n  ") }

@@ -30,7 +30,7 @@ QtObject {
     function text(code, args) {
         const words = gate(code) ?? remedy(code) ?? evidence(code)
         // Not arg(): a server's own text may contain %1.
-        return words === undefined ? undefined : words.replace(/%(\d)/g, (place, number) => args[number - 1] ?? "")
+        return words === undefined ? undefined : words.replace(/%(\d)/g, (place, number) => said(args[number - 1] ?? ""))
     }
     function gate(code) {
         switch (code) {

@@ -19,16 +19,26 @@ QtObject {
     function stateName(problem: var): string {
         return problem?.severity === "failed" ? qsTr("Failed") : problem?.severity === "not-ready" ? qsTr("Not ready") : qsTr("Warning")
     }
+    /// The Severity of a problem's severity, or of a figure's state.
+    function severityOf(state: var): int {
+        return ({ "failed": Severity.Critical, "not-ready": Severity.Critical, "warning": Severity.Warning })[state] ?? Severity.Ok
+    }
+    /// The message that follows a cluster's first problem in a headline: its cause, or else what to do, or else its first consequence.
+    function sequel(cluster: var): var {
+        const cause = cluster?.cause
+        return cause?.text !== cluster?.problem?.text ? cause : cause?.action ?? cause?.consequences[0] ?? null
+    }
     /// With an assessment, blockers and warnings are among the problems.
     function isShown(line: var): bool { return !Session.assessed || line.kind === "protection" || line.kind === "outcome" }
     function joined(sentences: var): string {
         return sentences.filter(sentence => sentence).join(Languages.current.startsWith("zh") ? "" : " ")
     }
-    /// The short form, with servers named as in the tree. Without a statement, only what is known for certain.
+    /// What would happen is known only while the service says so.
+    function isCurrent(): bool { return Session.state === SessionState.Live }
+
+    /// The short form, with servers named as in the tree.
     function summary(cluster: var): string {
-        if (!cluster?.statement)
-            return !cluster ? "" : cluster.recovering && cluster.obstacle !== Obstacle.Switchover ? Words.gate(Gate.RecoveryInProgress) : Words.obstacle(cluster.obstacle)
-        return joined(cluster.statement.summary.map(sentence => Phrases.said(sentence))).replace(/[\w.-]+:\d+/g, key => Session.titleOf(key))
+        return isCurrent() ? Format.titled(joined(Array.from(cluster?.statement?.summary ?? []).map(sentence => Phrases.said(sentence)))) : ""
     }
     function lineText(line: var): string {
         const text = Phrases.of(line.said ?? [], line.text)
@@ -36,17 +46,16 @@ QtObject {
             return text
         return (line.kind === "blocker" ? qsTr("Blocker: %1.") : qsTr("Warning: %1.")).arg(text.replace(/[.。]$/, ""))
     }
-    function has(statement: var, english: string): bool { return (statement?.lines ?? []).some(line => line.text === english) }
     /// Every blocker and warning.
     function reasons(statement: var): var {
-        return (statement?.lines ?? []).filter(line => isShown(line) && ["blocker", "warning"].includes(line.kind)).map(line => lineText(line))
+        return (statement?.lines ?? []).filter(line => isCurrent() && isShown(line) && ["blocker", "warning"].includes(line.kind)).map(line => lineText(line))
     }
     /// The whole statement as `{kind, text, remedy}`. Of a service that makes none, its blockers, or else its readiness line.
     function lines(cluster: var): var {
         const blockers = Array.from(cluster?.readiness?.blockers ?? [])
         const older = blockers.length > 0 ? blockers.map(blocker => ({ kind: "blocker", text: blocker.why, said: blocker.whySaid }))
-                                          : [{ kind: "outcome", text: cluster?.readiness?.text || summary(cluster) }]
-        return (cluster?.statement?.lines ?? older).filter(line => line.text && isShown(line)).map(line => {
+                                          : [{ kind: "outcome", text: cluster?.readiness?.text }]
+        return (cluster?.statement?.lines ?? older).filter(line => isCurrent() && line.text && isShown(line)).map(line => {
             const blocker = blockers.find(one => one.why === line.text)
             return { kind: line.kind, text: lineText(line), remedy: Phrases.of(blocker?.remedySaid ?? [], blocker?.remedy ?? "") }
         })

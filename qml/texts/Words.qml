@@ -91,27 +91,13 @@ QtObject {
         return value >= Severity.Critical ? "problem" : value === Severity.Warning ? "lagging"
              : value === Severity.Notice ? "note" : ""
     }
-    /// Why a cluster would not survive the loss of its master; empty when it would.
-    function obstacle(value) {
-        switch (value) {
-        case Obstacle.Degraded: return qsTr("Not all servers are healthy")
-        case Obstacle.Switchover: return qsTr("Switchover in progress")
-        case Obstacle.Unprotected: return qsTr("Not protected")
-        case Obstacle.NotTold: return qsTr("Failover readiness unknown")
-        case Obstacle.NoSuccessor: return qsTr("Not ready for failover")
-        case Obstacle.Paused: return qsTr("Automatic failover is paused")
-        case Obstacle.Braked: return qsTr("The failover brake is engaged")
-        case Obstacle.HeldByRecovery: return qsTr("The next failover is blocked")
-        case Obstacle.SwitchedOff: return qsTr("Failover is disabled globally")
-        case Obstacle.NoWriter: return qsTr("No writable master")
-        default: return ""
-        }
-    }
     /// Why something may be wrong though no server has a problem; empty when all is well.
     function doubt() {
         return Session.state !== SessionState.Live ? qsTr("Connection to Baton lost")
              : !Session.nodeHealthy || Session.failedNodes.length > 0 ? qsTr("Baton is unhealthy")
-             : obstacle(Session.obstacle) || (ServiceState.pausedJobs.length > 0 ? qsTr("A maintenance job is paused") : "")
+             : Session.recoveriesDisabled ? qsTr("Failover is disabled globally")
+            : ServiceState.pausedJobs.length > 0 ? qsTr("A maintenance job is paused")
+            : Session.lacksAssessment ? qsTr("Not assessed") : ""
     }
     function problem(value) {
         switch (value) {
@@ -168,7 +154,11 @@ QtObject {
         }
     }
     function isPartial(told) { return told.state === RecoveryState.Succeeded && told.errors.length + told.lostReplicas.length > 0 }
-    function result(told) { return isPartial(told) ? qsTr("partly done") : recovery(told.state) }
+    /// `lost`: the number of transactions that its plan is known to have lost.
+    function result(told, lost) {
+        const loss = told.state === RecoveryState.Succeeded && lost > 0 ? qsTr("Transactions lost: at least %1").arg(lost.toFixed(0)) : ""
+        return [isPartial(told) ? qsTr("partly done") : "", loss].filter(part => part !== "").join(" · ") || recovery(told.state)
+    }
     function recovery(value) {
         switch (value) {
         case RecoveryState.Running: return qsTr("running")

@@ -22,7 +22,7 @@ QtObject {
     property var job: null      ///< the job that a dialog is about
     property string dialog      ///< the name of the open dialog; empty for none
     property bool untilTomorrow: false ///< the downtime dialog opens filled in
-    property bool resumes: false ///< the pause dialog resumes, even if the console has not read the pause yet
+    property bool ends: false ///< the dialog only ends a pause, a downtime or a maintenance
     readonly property var selection: selectedKey === "" ? [] : [selectedKey].concat(otherKeys)
 
     /// Asks for the menu of the selected servers.
@@ -31,11 +31,13 @@ QtObject {
     signal anotherWindowAsked
     /// Asks for the plan of a change of one server.
     signal planAsked(string key, string verb, string value)
+    /// Asks for the preview of a `drain`, or of the `undrain` of what `owner` has drained. `kind`: `server`, `host` or `data-center`.
+    signal drainAsked(string verb, string kind, string name, string owner)
 
     onSelectedKeyChanged: otherKeys = []
     onDialogChanged: {
         untilTomorrow = untilTomorrow && dialog === "downtime"
-        resumes = resumes && dialog === "pause"
+        ends = ends && dialog !== ""
     }
 
     /// Asks for the acknowledgement of a recovery.

@@ -12,7 +12,8 @@ QtObject {
     property Workbench workbench
     readonly property var names: ["connect", "clusters", "topology", "trouble", "server", "chips", "dots", "pair", "wide", "move", "plan", "switch", "ring", "downtime", "tending", "unrecovered", "recoveries", "takeover",
                                   "problems", "audit", "nodes", "sessions", "purge", "travel", "promotion", "tags", "maintenance", "forget", "acknowledge", "recoverySwitch",
-                                  "rolling-restart", "pause", "protected", "jobs", "brake", "banners"]
+                                  "rolling-restart", "pause", "protected", "jobs", "brake", "banners",
+                                  "drain"]
     /// Shows the connect page although the demonstration is running.
     readonly property Binding connecting: Binding { property: "visible"; value: true; when: false }
     property real stands: -1 ///< the moment of the demonstration, in milliseconds from its beginning
@@ -35,11 +36,15 @@ QtObject {
         connecting.when = name === "connect"
         workbench.canvas.moves.cancel()
         workbench.change.close()
+        workbench.drain.close()
         Navigation.reset()
         workbench.canvas.fitted = true
         workbench.banners.unfolded = false
         ServiceState.brake.value = ["brake", "banners"].includes(name) ? { engaged: true, waiting: ["billing", "shop-main"] } : null
         switch (name) {
+        case "drain":
+            open("sessions", "", -1)
+            return workbench.commands.drain("server", "ses-1.sessions.example:3306")
         case "protected": return open("sessions", "", -1)
         case "banners":
             open("billing", "", -1)

@@ -13,6 +13,7 @@ BatonCase {
         Navigation.dialog = ""
         Languages.current = "en"
         find("workbench")?.change.close()
+        find("workbench")?.drain.close()
         Session.disconnectNow()
     }
     function serve(key) {
@@ -29,9 +30,15 @@ BatonCase {
         const texts = []
         if (find(name) !== null)
             collect(find(name), item => item instanceof Text, texts)
-        return texts.map(item => item.text).join("\n").replace(/\u2060/g, "")
+        return texts.map(item => item.text).join("\n").replace(/[\u2060\u200b]/g, "")
     }
     function shows(name, text) { waitUntil(() => textOf(name).includes(text), text + " is in: " + textOf(name)) }
+    function problem(severity, server, text, more) {
+        return Object.assign({ code: "any", args: [], severity: severity, servers: [server], text: text, consequences: [], commands: [] }, more)
+    }
+    function assess(server, problems, figures) {
+        Bench.tell("assessment-changed", { assessment: { cluster: Session.clusterOf(server), problems: problems, figures: figures ?? {} } })
+    }
     function findingOf(name, code, sentence, codes) {
         return { analysis: { AnalyzedInstanceKey: keyOf(name), Analysis: code, Description: sentence }, codes: codes ?? code,
                  evidence: { gate: { gate: "not-actionable", why: "There is no recovery for " + code } } }

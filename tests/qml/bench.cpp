@@ -127,8 +127,7 @@ void Bench::playLarge(int servers)
     const Mono now{1h};
     const DemoFleet small = makeDemoFleet(now, wall);
     m_large = {};
-    m_large.groups << DemoFleet::Group{QStringLiteral("big"), QStringLiteral("big.db.example"), big(1).toString(),
-                                       true};
+    m_large.groups << DemoFleet::Group{QStringLiteral("big"), QStringLiteral("big.db.example"), big(1).toString()};
     for (int i = 1; i <= servers; ++i) {
         Server server = small.servers.value(
             DemoFleet::keyOf(i == 1 ? QStringLiteral("db-03.shop.example") : QStringLiteral("db-12.shop.example")));
@@ -162,7 +161,7 @@ void Bench::playMany(int clusters, int replicas)
     for (int c = 1; c <= clusters; ++c) {
         const QString alias = QStringLiteral("c%1").arg(c, 3, 10, QChar(u'0'));
         const InstanceKey master = DemoFleet::keyOf(alias + QStringLiteral("-00.many.example"));
-        fleet.groups << DemoFleet::Group{alias, alias + QStringLiteral(".db.example"), master.toString(), true};
+        fleet.groups << DemoFleet::Group{alias, alias + QStringLiteral(".db.example"), master.toString()};
         for (int i = 0; i <= replicas; ++i) {
             Server server = small.servers.value(DemoFleet::keyOf(i == 0 ? QStringLiteral("ses-1.sessions.example")
                                                                         : QStringLiteral("ses-3.sessions.example")));

@@ -153,11 +153,6 @@ Item {
                 list.choose(399)
                 waitUntil(() => row("c400").inView && !row("c020").inView)
 
-                Navigation.cluster = ""
-                waitUntil(() => find("unready:c001-00.many.example:3306") !== null)
-                verify(all(item => item.objectName.startsWith("unready:")).length < 50)
-                find("unready:c001-00.many.example:3306").ListView.view.positionViewAtEnd()
-                waitUntil(() => find("unready:c400-00.many.example:3306") !== null)
                 Session.disconnectNow()
             }
             function test_searchJumps() {

@@ -19,7 +19,7 @@ Item {
             readonly property string billing: "bill-01.billing.example:3306"
             readonly property var keys: [Qt.Key_Return, Qt.Key_Enter, Qt.Key_Space]
             readonly property var dialogs: ["downtime", "promotion", "tags", "maintenance", "forget", "tending", "sessions", "purge", "acknowledge", "recoverySwitch",
-                                            "rolling-restart", "schedule-switchover", "abort", "pause", "brake", "drain"]
+                                            "rolling-restart", "schedule-switchover", "abort", "pause", "brake"]
             /// What opens something, by the name of its button; the menu of the servers is in a test of its own.
             readonly property var doors: ["problemsButton", "recoverySwitch", "languageButton", "clusterSwitch", "downtimeButton", "moreButton"]
 

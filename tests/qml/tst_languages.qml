@@ -61,14 +61,12 @@ Item {
                 else if (page !== "topology" && page !== "server")
                     ask(page)
             }
-            /// A master that took over a moment ago is dead too.
+            /// A failover has just ended.
             function die() {
                 Bench.playServed()
                 Bench.playOn(20000)
-                Bench.tell("finding-opened", { finding: { analysis: { AnalyzedInstanceKey: { Hostname: "db-07.shop.example", Port: 3306 }, Analysis: "DeadMaster" },
-                                                          evidence: { gate: { gate: "anti-flapping" } } } })
                 Navigation.openCluster("db-07.shop.example:3306")
-                waitUntil(() => find("failOverNow") !== null)
+                waitUntil(() => find("takeoverBanner") !== null)
             }
             /// The menu or the dialog for several servers, one of them in downtime.
             function ask(page) {
@@ -141,7 +139,7 @@ Item {
                 compare(Theme.language, row.tag)
                 verify(search(find("serverInspector"), item => item.text === row.replica) !== null)
                 verify(find("topologyPage").summary().startsWith(row.size), find("topologyPage").summary())
-                verify(/[\u4e00-\u9fff]/.test(find("findingSentence").text), find("findingSentence").text)
+                verify(/[\u4e00-\u9fff]/.test(find("headline").text), find("headline").text)
                 Languages.current = "en"
                 compare(find("rail:clusters").text, "Clusters")
                 verify(find("topologyPage").summary().startsWith("8 servers"), find("topologyPage").summary())

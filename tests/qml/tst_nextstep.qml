@@ -15,7 +15,6 @@ Item {
             name: "NextStep"
             window: win
 
-
             function asks(path) { waitUntil(() => Bench.asked().includes(path), path + " is among " + Bench.asked()) }
             function stopping(hash) {
                 const server = { host: "db-07.shop.example", port: 3306 }
@@ -27,34 +26,6 @@ Item {
                 Bench.tell("plan-ended", { uid: uid, by: by, plan: plan, successful: true })
             }
 
-            function test_aDeadMasterThatIsHeldHasItsButton() {
-                serve(master)
-                const finding = gate => ({ finding: { analysis: { AnalyzedInstanceKey: { Hostname: "db-03.shop.example", Port: 3306 }, Analysis: "DeadMaster",
-                                                                   Description: "It is dead." }, evidence: { gate: { gate: gate } } } })
-                Bench.tell("finding-opened", finding("filtered-out"))
-                waitUntil(() => find("failOverDead")?.text === "Fail over to db-07 now…")
-                click("failOverDead")
-                asks("/api/force-master-failover/db-03.shop.example/3306?plan=1")
-                Bench.tell("finding-changed", finding("open"))
-                waitUntil(() => find("failOverDead") === null)
-            }
-            function test_anOldMasterThatIsBack_data() {
-                return [{ tag: "may follow", said: answer("OK", ""), button: "letFollow", verb: "rejoin", text: "No errant transactions compared with db-07." },
-                        { tag: "has more", said: answer("ERROR", "It has 3 more: rebuild -i db"), button: "copyAnew", verb: "rebuild", text: "It has 3 more: rebuild -i db" }]
-            }
-            function test_anOldMasterThatIsBack(row) {
-                serve(master)
-                Bench.playOn(20000)
-                Bench.answerTo("/rejoin/", row.said)
-                Navigation.openServer(replica)
-                compare(find("returnedBanner"), null)
-                Bench.tell("instance-changed", { server: {
-                    instance: { Key: { Hostname: "db-03.shop.example", Port: 3306 }, ClusterName: master, ReadOnly: true }, observation: { contact: "answered" },
-                    marks: { downtime: { owner: "orchestrator", reason: "lost-in-recovery" } } } })
-                click(row.button)
-                compare(find("returnedBanner").text, "The old master db-03 is back. " + row.text)
-                compare([find("workbench").change.verb, find("workbench").change.serverKey], [row.verb, master])
-            }
             function test_onlyTheChangesOfOthersAreAnnounced() {
                 serve(replica)
                 Bench.answerTo("/stop-replica/", answer("OK", "", stopping("mine")))

@@ -28,7 +28,7 @@ Item {
             function shown(name) { waitUntil(() => find(name) !== null, name) }
 
             function test_problemsAreSortedByUrgencyAndFiltered() {
-                openDemo()
+                Bench.playDemoTo(15950) // a master is dead
                 keyClick(Qt.Key_3, Qt.ControlModifier)
                 shown("urgency:now")
                 shown("urgency:silenced")
@@ -200,8 +200,9 @@ Item {
                 Session.tryDemo()
                 shown("demoGuide")
                 waitUntil(() => find("killMaster") !== null)
+                waitUntil(() => Navigation.page === "topology" && find("clusterSwitch").text === "shop-main")
+                compare([find("recoverySwitch"), find("rollingRestart"), find("pauseFailover")], [null, null, null])
                 find("killMaster").clicked()
-                compare(Navigation.page, "topology")
                 waitUntil(() => find("demoGuide").text.includes("is the new master"))
             }
         }

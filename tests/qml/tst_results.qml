@@ -86,11 +86,10 @@ Item {
                 serve(master)
                 Bench.tell("plan-begun", { uid: "u", plan: planOf(["set-read-only"]) })
                 tellFinding("finding-opened", master, "NoProblem", "set-writeable ends that.", "NoWriteableMasterStructureWarning")
-                shows("switchoverBanner", "A switchover is running")
+                shows("headline", "A switchover is running")
                 verify(!textOf("workbench").includes("set-writeable"))
                 Bench.tell("plan-ended", { uid: "u" })
-                shows("clusterFinding", "db-03: set-writeable ends that.")
-                compare(find("switchoverBanner"), null)
+                shows("headline", "db-03: set-writeable ends that.")
                 verify(!textOf("workbench").includes("NoProblem"))
             }
             function test_theSwitchoverOfAnotherProcessIsShownAsRunning() {
@@ -99,11 +98,10 @@ Item {
                                                               ClusterDetails: { ClusterName: master } } }
                 tellFinding("finding-opened", master, "NoProblem", "set-writeable ends that.", "NoWriteableMasterStructureWarning")
                 Bench.tell("recovery-changed", { recovery: recovery })
-                shows("switchoverBanner", "A switchover is running")
+                shows("headline", "A switchover is running")
                 verify(!textOf("workbench").includes("set-writeable"))
                 Bench.tell("recovery-changed", { recovery: Object.assign(recovery, { RecoveryEndTimestamp: "2026-01-01T00:00:00Z" }) })
-                shows("clusterFinding", "db-03: set-writeable ends that.")
-                compare(find("switchoverBanner"), null)
+                shows("headline", "db-03: set-writeable ends that.")
             }
             function test_theRunningStepIsInView() {
                 const plan = planOf(Array(30).fill("drain"))

@@ -24,13 +24,10 @@ Item {
 
             function test_everyViewHasTheSameStatement(): void {
                 serve(master)
-                Navigation.select("")
-                shows("statementLine", "Protected (lossless). db-07 would take over.")
-                shows("statement", "takes over, and no acknowledged write is lost.")
-                const text = find("statement").text
+                shows("headline", "takes over, and no acknowledged write is lost.")
                 for (const dialog of ["pause", "rolling-restart", "schedule-switchover"]) {
                     Navigation.dialog = dialog
-                    waitUntil(() => all(item => item.objectName === "statement" && item.text === text).length === 2)
+                    shows("statement", "takes over, and no acknowledged write is lost.")
                     Navigation.dialog = ""
                     waitUntil(() => find("dialogTitle") === null)
                 }
@@ -40,20 +37,24 @@ Item {
                 Languages.current = "zh_TW"
                 shows("cluster:" + master, "受保護（lossless）。db-07 將接手。")
             }
-            function test_theBrakePromisesNoFailoverThatIsOff(): void {
+            function test_theBrakePromisesNoFailoverThatIsBlocked(): void {
                 serve(master)
-                Bench.answerTo("v2/failover-brake", JSON.stringify({ engaged: true, waiting: ["billing"] }))
+                Bench.tell("readiness-changed", { readiness: { cluster: master, blockers: [{ gate: "paused", why: "it is paused" }] } })
+                Bench.answerTo("v2/failover-brake", JSON.stringify({ engaged: true, waiting: ["shop-main"] }))
                 click("releaseBrake")
-                shows("braked:billing", "Baton does not replace it.\nBlocker: RecoverMasterClusterFilters does not match")
+                shows("braked:shop-main", "Blocker: it is paused.")
             }
             function test_anOlderServiceIsOnlyQuoted(): void {
                 serve(master)
                 Navigation.select("")
                 Bench.tell("readiness-changed", { readiness: { cluster: master, ready: true, text: "db-07 would take over; no semi-sync." } })
-                waitUntil(() => textOf("statement") === "db-07 would take over; no semi-sync." && textOf("statementLine") === "")
+                shows("headline", "The service has not assessed this cluster.\ndb-07 would take over; no semi-sync.")
                 Bench.tell("readiness-changed", { readiness: { cluster: master, blockers: [{ gate: "paused", why: "it is <b>paused", remedy: "Resume." }] } })
-                shows("statement", "Blocker: it is <b>paused.\nResume.")
-                shows("statementLine", "Automatic failover is paused")
+                shows("headline", "Blocker: it is <b>paused.")
+                tellFinding("finding-opened", master, "DeadMaster", "It is dead.")
+                shows("headline", "db-03: It is dead.")
+                compare([find("headline").severity, find("figures")], [Severity.Ok, null])
+                shows("olderServiceBanner", "Upgrade the service.")
             }
             function test_aPassingAnalysisResultDeniesNoFailover(): void {
                 serve(master)
@@ -79,6 +80,7 @@ Item {
                 serve(master)
                 const top = () => stable("canvas").mapToItem(null, 0, 0).y
                 const shown = () => all(item => item instanceof BBanner).sort((a, b) => a.y - b.y).map(item => item.objectName).join()
+                assess(master, [])
                 const before = top()
                 compare(shown(), "")
                 Bench.playOn(20000)

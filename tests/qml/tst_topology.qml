@@ -205,7 +205,9 @@ Item {
                 waitUntil(() => find("selectionRing") !== null)
             }
             function test_aDelayedReplicaSaysSo() {
-                openTopology("db-03.shop.example:3306")
+                openTopology("db-03.shop.example:3306").showDensity(TopologyCanvas.Cards)
+                Navigation.selectedKey = "db-40-delayed.shop.example:3306"
+                waitUntil(() => node("db-40-delayed.shop.example") !== null)
                 const server = node("db-40-delayed.shop.example")
                 compare(server.lagSeconds, 0)
                 verify(server.marks.some(mark => mark.text === "delayed by 1 h"))
@@ -233,8 +235,7 @@ Item {
                 Navigation.selectedKey = shop
                 Bench.playOn(16500)
                 waitUntil(() => canvas.topology.get(shop).state === ServerState.Unreachable)
-                waitUntil(() => find("verdictBanner")?.cluster.startsWith("shop") && find("verdictBanner").urgency === 2)
-                waitUntil(() => find("gateNote") !== null)
+                waitUntil(() => find("headline").problem?.code === "failover-running" && find("serverProblems") !== null)
                 waitUntil(() => all(item => item.objectName.startsWith("witness:")).length > 0)
                 Theme.move = 250
                 Bench.playOn(40000)

@@ -56,7 +56,7 @@ Item {
             function test_aDeadServerInDowntimeIsNotWell() {
                 begin()
                 tellServer("a", "a", {}, { observation: { contact: "unreachable" }, marks: { downtime: { owner: "ann", reason: "disk" } } })
-                shows("problemsButton", "Not all servers are healthy")
+                shows("problemsButton", "Not assessed")
             }
             function test_aDeadRaftNodeIsNamed() {
                 serve(master)
@@ -78,7 +78,7 @@ Item {
                 tellFinding("finding-changed", "b", "AllIntermediateMasterReplicasNotReplicating", "Idle.",
                             "AllIntermediateMasterReplicasNotReplicating, ErrantGTIDStructureWarning", [findingOf("b", "WriteableReplica", "Writable.")])
                 Navigation.openServer("b:3306")
-                for (const text of ["b: Idle.", "Writable.", "Start\nSkip"])
+                for (const text of ["b: Idle.", "Writable."])
                     shows("serverInspector", text)
                 Navigation.page = "problems"
                 for (const text of ["SQL thread stopped (1950)", "Writable.", "Idle.", "errant"])
@@ -114,7 +114,7 @@ Item {
                 const frame = stable("groupFrame")
                 const isFramed = name => frame.contains(stable("server:" + name + ":3306").mapToItem(frame, 0, 0))
                 compare(["a", "b", "c", "r"].filter(isFramed), names)
-                shows("problemsButton", "All healthy")
+                compare(Session.problemCount, 0)
             }
             function test_chineseSaysWhatEnglishSays() {
                 Languages.current = "zh_CN"
@@ -124,6 +124,8 @@ Item {
                         "此集群有两台服务器可写：此服务器以及与它互为主库的 b:1。 News.")
                 compare(Phrases.logged("apply relay log a:1: everything received is applied (3 ms)"), "apply relay log a:1: 已接收的事务已全部回放 (3 ms)")
                 compare(Phrases.said("Probe interval"), "探测间隔")
+                const cause = Phrases.text("cannot-know", ["a:1 (was last asked before the loss), b:1 (IO thread stopped: somebody stopped it), and 4 more"])
+                verify(!/[a-z]{3}/.test(cause), cause)
             }
             function test_theInspectorHasPositionsAndNoLagOfAMaster() {
                 begin()
@@ -135,29 +137,18 @@ Item {
                 tellServer("b", "b")
                 waitUntil(() => find("lagNow") === null)
             }
-            function test_anOldMasterThatLacksOnlyAnAccountIsOfferedTheRejoin() {
-                serve(master)
-                Bench.playOn(20000)
-                Bench.answerTo("/rejoin/", answer("ERROR", "It has no account."))
-                tellServer("db-03.shop.example", "db-03.shop.example", { ReadOnly: true }, { marks: lost })
-                Navigation.openServer(master)
-                shows("returnedBanner", "It has no account.")
-                compare(find("returnedBanner").note, "")
-                compare(find("copyAnew"), null)
-                tellServer("db-03.shop.example", "db-03.shop.example", { ReadOnly: true, UsingMariaDBGTID: true, MasterKey: keyOf("//none") }, { marks: lost })
-                Bench.answerTo("/rejoin/", answer("OK", "Rejoin it.", {}))
-                waitUntil(() => find("letFollow") !== null)
+            function test_anOldMasterIsOfferedOnlyWhatTheServiceWouldAccept_data() {
+                return [{ tag: "rejoin", refused: "rebuild" }, { tag: "rebuild", refused: "rejoin" }]
             }
-            function test_aRebuildThatWouldBeRefusedIsNotOffered() {
+            function test_anOldMasterIsOfferedOnlyWhatTheServiceWouldAccept(row) {
                 serve(master)
                 Bench.playOn(20000)
-                Bench.answerTo("/rejoin/", answer("ERROR", "It has 3 more: rebuild -i db"))
-                Bench.answerTo("/rebuild/", answer("ERROR", "No hook copies it."))
+                Bench.answerTo("/" + row.refused + "/", answer("ERROR", "It cannot."))
                 tellServer("db-03.shop.example", "db-03.shop.example", { ReadOnly: true }, { marks: lost })
                 Navigation.openServer(master)
-                shows("returnedBanner", "No hook copies it.")
-                compare(find("copyAnew"), null)
-                waitForValue(find("beside:rebuild"), "whyNot", "No hook copies it.")
+                waitUntil(() => find("beside:" + row.tag) !== null)
+                waitForValue(findChild(find("serverInspector"), "beside:" + row.refused), "whyNot", "It cannot.")
+                compare(find("beside:" + row.refused), null)
             }
             function test_thePastHasOneMasterAndTimeLabels() {
                 serve(master)

@@ -13,6 +13,7 @@ BButton {
     property var command: null
     readonly property string verb: command?.name !== "failover" ? command?.name ?? ""
                                  : "accept-loss" in command.options ? "force-master-failover" : "recover"
+    readonly property bool isOffered: Boolean(command) && ServiceState.offers(dialogs[verb]?.[0] ?? verb)
     readonly property var dialogs: ({
         "end-downtime": ["downtime", qsTr("End downtime")], "end-maintenance": ["maintenance", qsTr("End maintenance")],
         "resume": ["pause", qsTr("Resume failover")], "enable-global-recoveries": ["recoverySwitch", qsTr("Enable failover")],
@@ -36,7 +37,7 @@ BButton {
             navigation.openCluster(cluster)
         else
             navigation.openServer(server)
-        navigation.resumes = name === "resume"
+        navigation.ends = Boolean(dialog)
         if (page)
             navigation.page = page[0]
         else if (dialog)
@@ -46,7 +47,7 @@ BButton {
     }
 
     objectName: "advice:" + (command?.name ?? "")
-    visible: Boolean(command)
+    visible: isOffered
     enabled: Session.mayWrite && Session.state === SessionState.Live
     dangerous: Boolean(command) && command.line === problem?.riskyCommand?.line
     text: command ? titleOf(command.name) + "…" : ""

@@ -12,8 +12,8 @@ Rectangle {
     required property Item cluster ///< the ClusterItem that this card belongs to
     property bool hovered: false
     readonly property Item row: cluster
-    readonly property string gateText: row.problem ? Phrases.verdict(row.cause?.text === row.problem.text ? null : row.cause)
-        : row.recovering || Statements.has(row.statement, row.gateWhy) ? ""
+    readonly property string gateText: row.problem ? Format.titled(Phrases.verdict(row.cause?.text === row.problem.text ? null : row.cause))
+        : row.recovering ? ""
         : [Words.gate(row.gate), Phrases.of(row.gateWhySaid, row.gateWhy)].filter(part => part !== "").join("  ·  ")
 
     implicitHeight: content.implicitHeight + 2 * Theme.pad
@@ -35,7 +35,7 @@ Rectangle {
         RowLayout {
             spacing: Theme.pad
             Icon {
-                name: card.row.severity >= Severity.Warning ? Words.severityIcon(card.row.severity) : "recovery"
+                name: Words.severityIcon(card.row.severity) || (card.row.recovering ? "recovery" : "note")
                 size: 18
                 color: card.row.ink
                 Layout.alignment: Qt.AlignTop
@@ -118,7 +118,7 @@ Rectangle {
                 visible: card.row.laggingCount > 0
                 iconName: "lagging"
                 text: qsTr("%n lagging", "", card.row.laggingCount)
-                severity: "warning"
+                severity: Words.severityName(Math.min(card.row.severity, Severity.Warning))
             }
             BChip {
                 visible: card.row.downtimedCount > 0
@@ -126,7 +126,6 @@ Rectangle {
                 text: qsTr("%n in downtime", "", card.row.downtimedCount)
             }
         }
-        StatementLine { Layout.fillWidth: true; Layout.leftMargin: 18 + Theme.pad; visible: text !== ""; cluster: card.row; wraps: true }
         RowLayout {
             visible: card.gateText !== ""
             spacing: Theme.gap

@@ -33,7 +33,9 @@ QtObject {
             required property int problemCount
             required property int downtimedCount
             required property bool recovering
-            required property int obstacle
+            required property bool switching
+            required property bool assessed
+            required property var figures
             required property var problem
             required property var cause
         }

@@ -23,20 +23,20 @@ Item {
     required property var gateWhySaid
     required property var statement
     required property var worstLagSeconds
+    required property int problemCount
     required property int downtimedCount
     required property int unreachableCount
     required property int notReplicatingCount
     required property int laggingCount
     required property bool recovering
-    required property int obstacle
     required property var problem
     required property var cause
 
     property bool selected: false
     property bool focused: false
     property bool inView: true
-    readonly property bool bad: severity >= Severity.Warning || recovering
-    readonly property string told: problem ? Statements.stateName(problem) + " · " + Phrases.verdict(problem) : Session.assessed ? "" : Findings.named(findingKey, code, sentence)
+    readonly property bool bad: problemCount > 0 || recovering || (!Session.assessed && !Findings.onlyStructure(code))
+    readonly property string told: problem ? Statements.stateName(problem) + " · " + Format.titled(Phrases.verdict(problem)) : Session.assessed ? "" : Findings.named(findingKey, code, sentence)
     readonly property color ink: Words.severityInk(severity, Theme.color)
     property real usualHeight: 120 ///< of a card that was not drawn yet
 

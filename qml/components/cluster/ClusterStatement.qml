@@ -5,20 +5,20 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// Whether a cluster is protected and what its master's failure leads to, with every blocker, as the service states it.
+/// For a dialog: whether a cluster is protected and what its master's failure leads to, with every blocker, as the service states it.
 Rectangle {
     id: box
 
-    property string cluster ///< its name or alias; whoever has its `facts` sets those instead
-    property string title
-    property var facts: (finder.object as ClusterFacts)?.current ?? null
+    property string cluster ///< its name or alias
+    required property string title
+    readonly property var facts: (finder.object as ClusterFacts)?.current ?? null
     readonly property var statement: facts?.statement ?? null
     readonly property var lines: Statements.lines(facts)
-        .concat(title !== "" && facts?.problem ? [{ kind: "problem", text: Phrases.verdict(facts.cause), remedy: "" }] : [])
+        .concat(facts?.problem ? [{ kind: "problem", text: Phrases.verdict(facts.cause), remedy: "" }] : [])
     readonly property string text: lines.map(line => line.text).join("\n")
 
     objectName: "statement"
-    visible: lines.length > 0 && (title === "" || !Session.assessed || Boolean(facts?.problem)) // good news would seem to be about a dialog's change
+    visible: lines.length > 0 && (!Session.assessed || Boolean(facts?.problem)) // good news would seem to be about a dialog's change
     implicitHeight: words.implicitHeight + 2 * Theme.pad
     radius: Theme.radius
     color: Statements.severity(statement) === Severity.Ok ? Theme.color.window : Words.severityGround(Statements.severity(statement), Theme.color)
@@ -29,7 +29,7 @@ Rectangle {
         id: words
         anchors { left: parent.left; right: parent.right; top: parent.top; topMargin: Theme.pad; leftMargin: Theme.row; rightMargin: Theme.gap }
         spacing: Theme.unit
-        BText { width: words.width; text: box.title; visible: text !== ""; font.weight: Font.DemiBold; wrapMode: Text.Wrap }
+        BText { width: words.width; text: box.title; font.weight: Font.DemiBold; wrapMode: Text.Wrap }
         Repeater {
             model: box.lines.length
             delegate: Column {
@@ -39,7 +39,6 @@ Rectangle {
                 BText {
                     width: words.width
                     text: Format.unbroken(line.told.text)
-                    font.weight: line.told.kind === "protection" && box.title === "" ? Font.DemiBold : Font.Normal
                     wrapMode: Text.Wrap
                 }
                 Remark { width: words.width; text: Format.unbroken(line.told.remedy); font.pixelSize: Theme.small }

@@ -19,11 +19,18 @@ MarkRow {
     required property var tookMs
     required property var errors
     required property var lostReplicas
+    /// The feed does not say what a failover has lost, so its record is read.
+    readonly property string uidToRead: visible && state === RecoveryState.Succeeded && !planned && Session.state === SessionState.Live ? uid : ""
+    readonly property real lost: record.plan.knownLoss ?? 0
 
-    iconName: Words.isPartial(line) ? "lagging" : state === RecoveryState.Succeeded ? "ok" : state === RecoveryState.Running ? "recovery" : "notReplicating"
-    text: successorKey === "" ? failedKey : qsTr("%1 took over from %2").arg(successorKey).arg(failedKey)
-    note: [Words.occasion(line), Words.result(line), Format.ago(startedMs), tookMs === null ? "" : Format.milliseconds(tookMs)]
+    onUidToReadChanged: if (uidToRead !== "") record.ask(uidToRead)
+    ink: lost > 0 ? Theme.color.critical : Theme.color.text
+    iconName: lost > 0 ? "problem" : Words.isPartial(line) ? "lagging" : state === RecoveryState.Running || record.asking ? "recovery"
+        : state === RecoveryState.Succeeded ? "ok" : "notReplicating"
+    text: successorKey === "" ? failedKey : qsTr("%1 took over from %2").arg(Session.titleOf(successorKey)).arg(Session.titleOf(failedKey))
+    note: [Words.occasion(line), record.asking ? "" : Words.result(line, lost), Format.ago(startedMs), tookMs === null ? "" : Format.milliseconds(tookMs)]
         .filter(word => word !== "").join(" · ")
 
+    RecoveryDossier { id: record }
     AcknowledgeLink { uid: line.uid; failedKey: line.failedKey; visible: !line.acknowledged && line.state !== RecoveryState.Running }
 }

@@ -9,15 +9,18 @@ import Baton.Ui
 ServerDialog {
     id: dialog
 
+    property bool ends: false ///< fixed when it opens
     readonly property bool ready: owner.text.trim() !== "" && reason.text.trim() !== "" && span.endMs !== null
 
     name: "downtime"
-    title: downtiming.keys.length === 1 ? qsTr("Downtime for %1").arg(downtiming.keys[0]) : qsTr("Downtime for %n server(s)", "", downtiming.keys.length)
-    first: reason.text === "" ? reason : null // Enter must not begin a downtime whose fields were filled in unasked
+    title: ends ? qsTr("End the downtime of %1?").arg(downtiming.titles.join(", "))
+        : downtiming.keys.length === 1 ? qsTr("Downtime for %1").arg(downtiming.keys[0]) : qsTr("Downtime for %n server(s)", "", downtiming.keys.length)
+    first: !ends && reason.text === "" ? reason : null // Enter must not begin a downtime whose fields were filled in unasked
     asker: Downtiming { id: downtiming }
     onBegun: {
         // A downtime that is changed keeps its reason, if all the servers have the same.
         const reasons = new Set(downtiming.present.filter(one => !one.lostInRecovery).map(one => one.reason))
+        ends = Navigation.ends
         owner.text = Words.owner()
         reason.text = reasons.size === 1 && downtiming.present.length === downtiming.keys.length ? Array.from(reasons)[0] : ""
         span.reset()
@@ -28,8 +31,14 @@ ServerDialog {
     }
 
     PresentDowntimes { width: parent.width; downtimes: downtiming.present }
+    Remark {
+        width: parent.width
+        color: Theme.color.text
+        text: dialog.ends ? qsTr("Baton reports its problems again. If no other blocker is left, a master that is down now is replaced at once.") : ""
+    }
     Column {
         width: parent.width
+        visible: !dialog.ends
         spacing: Theme.gap
         LabelledField { id: owner; objectName: "downtimeOwner"; width: parent.width; label: qsTr("Owner"); onAccepted: dialog.begin() }
         LabelledField { id: reason; objectName: "downtimeReason"; width: parent.width; label: qsTr("Reason"); onAccepted: dialog.begin() }
@@ -45,7 +54,7 @@ ServerDialog {
         }
         SpanChoice { id: span; width: parent.width; indent: reason.indent; downtiming: downtiming; onAccepted: dialog.begin() }
     }
-    SilencedPart { width: parent.width; downtiming: downtiming }
+    SilencedPart { width: parent.width; downtiming: downtiming; visible: !dialog.ends }
     ClusterStatement { width: parent.width; title: qsTr("The cluster now"); cluster: dialog.visible ? Navigation.cluster : "" }
 
     buttons: [
@@ -53,12 +62,14 @@ ServerDialog {
             objectName: "downtimeEnd"
             text: qsTr("End downtime")
             visible: downtiming.present.length > 0
+            primary: dialog.ends
             enabled: !downtiming.asking
             onClicked: downtiming.end()
         },
         BButton {
             objectName: "downtimeBegin"
             text: qsTr("Begin downtime")
+            visible: !dialog.ends
             primary: true
             enabled: dialog.ready && !downtiming.asking
             onClicked: dialog.begin()

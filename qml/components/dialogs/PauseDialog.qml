@@ -11,6 +11,10 @@ ServerDialog {
     property string cluster
     property bool resumes: false ///< fixed when it opens, so that the button keeps its meaning
     readonly property bool ready: resumes || (owner.text.trim() !== "" && reason.text.trim() !== "" && span.endMs !== null)
+    /// The changes of the drains that the pause holds up.
+    readonly property var waiting: ServiceState.openDrains.reduce((all, drain) => all.concat(Array.from(drain.clusters)), [])
+        .filter(part => part.cluster === Session.aliasOf(cluster) && part.why?.code === "drain-paused")
+        .reduce((all, part) => all.concat(Array.from(part.changes)), [])
     readonly property Downtiming spans: Downtiming {}
 
     function submit(): void {
@@ -30,7 +34,7 @@ ServerDialog {
     asker: MarkRequests { id: requests }
     onBegun: {
         cluster = Navigation.cluster
-        resumes = Navigation.resumes || ServiceState.pauseOf(cluster) !== null
+        resumes = Navigation.ends || ServiceState.pauseOf(cluster) !== null
         owner.text = Words.owner()
         reason.text = ""
         span.reset()
@@ -38,9 +42,16 @@ ServerDialog {
 
     BText {
         width: parent.width
-        text: dialog.resumes ? qsTr("Resuming removes only the pause. If no other blocker is left, a master that is down now is replaced at once.")
+        text: dialog.resumes ? qsTr("If no other blocker is left, a master that is down now is replaced at once. A drain that waits for this pause goes on, which can start a switchover.")
                              : qsTr("Baton still detects and reports failures, but does not replace a dead master of this cluster until the pause ends.")
         wrapMode: Text.Wrap
+    }
+    Callout {
+        objectName: "waitingDrains"
+        width: parent.width
+        severity: "warning"
+        text: dialog.resumes && dialog.waiting.length > 0 ? qsTr("A drain is waiting. These changes begin when you resume:") : ""
+        note: dialog.waiting.map(change => Phrases.verdict(change)).join("\n")
     }
     ClusterStatement { width: parent.width; title: qsTr("The cluster now"); cluster: dialog.visible ? dialog.cluster : "" }
     Column {

@@ -61,6 +61,7 @@ ServerDialog {
     InspectorPart {
         width: parent.width
         title: qsTr("Search binlogs")
+        visible: ServiceState.offers("search-binlogs")
         Flow {
             width: parent.width
             spacing: Theme.gap

@@ -10,14 +10,17 @@ BButton {
 
     required property string verb
     required property ServerDetails server
+    property bool isWanted: Acts.fits(verb, server) && ServiceState.offers(verb)
+    /// Only the service knows whether it would accept this change, so its plan is requested beforehand.
+    readonly property bool isTried: verb.startsWith("gtid-errant") || (server.lostInRecovery && ["rejoin", "rebuild", "set-writeable"].includes(verb))
+    readonly property bool isAccepted: !isTried || trial.possible
 
     objectName: "act:" + verb
     text: Plans.act(verb)
     dangerous: Plans.danger(verb) !== ""
-    visible: Acts.fits(verb, server)
+    visible: isWanted
     whyNot: Acts.whyNot(verb, server) || Phrases.said(trial.whyNot)
     onClicked: if (whyNot === "") Navigation.act(server.key, verb, "")
 
-    // Whether there is a way to copy a server depends on the service's settings.
-    PlanTrial { id: trial; verb: "rebuild"; key: button.verb === verb && button.visible && button.server.state < ServerState.Refusing ? button.server.key : "" }
+    PlanTrial { id: trial; verb: button.verb; key: button.isTried && button.isWanted && Acts.whyNot(verb, button.server) === "" ? button.server.key : "" }
 }

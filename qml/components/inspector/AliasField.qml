@@ -32,6 +32,7 @@ Column {
         BButton {
             id: change
             objectName: "changeAlias"
+            visible: ServiceState.offers("alias")
             quiet: true
             small: true
             iconName: "edit"

@@ -18,18 +18,14 @@ InspectorPart {
     visible: drains.length > 0
 
     Repeater {
-        model: part.drains
-
-        delegate: MarkRow {
-            required property var modelData
-
+        // By index, so that an update does not recreate the buttons and drop the keyboard focus.
+        model: part.drains.length
+        delegate: DrainRow {
+            required property int index
             width: part.width
-            iconName: "maintenance"
-            ink: modelData.state === "blocked" ? Theme.color.warning : Theme.color.muted
-            text: modelData.name + " · " + (!modelData.isInForce ? qsTr("not back in service yet")
-                : modelData.state === "safe" ? qsTr("safe to switch off") : qsTr("not safe to switch off"))
-            note: [modelData.owner + ": " + modelData.reason, Phrases.verdict(modelData.why)]
-                .concat(Array.from(modelData.clusters).filter(part.concerns).map(one => Phrases.verdict(one.why)))
+            drain: part.drains[index] ?? null
+            note: !drain ? "" : [Changes.subject(drain.kind, drain.name) + " · " + drain.owner + ": " + drain.reason, Phrases.verdict(drain.why)]
+                .concat(Array.from(drain.clusters).filter(part.concerns).map(one => Format.titled(Phrases.verdict(one.why))))
                 .filter(line => line !== "").join("\n")
         }
     }

@@ -5,35 +5,35 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// What is wrong, how Baton knows, and what holds the recovery.
+/// How Baton knows that a master has failed. Without an assessment, also what is wrong and what holds the recovery.
 InspectorPart {
     id: part
 
     required property ServerDetails server
-    readonly property bool held: ![Gate.None, Gate.Open, Gate.RecoveryInProgress].includes(server.gate) && Words.gate(server.gate) + server.gateWhy !== ""
+    readonly property bool held: !Session.assessed && ![Gate.None, Gate.Open, Gate.RecoveryInProgress].includes(server.gate) && Words.gate(server.gate) + server.gateWhy !== ""
 
-    title: held ? qsTr("Why no failover?") : qsTr("Analysis")
-    visible: server.findingSentence !== "" || server.gate !== Gate.None
+    title: held ? qsTr("Why no failover?") : Session.assessed ? qsTr("Evidence") : qsTr("Analysis")
+    visible: Session.assessed ? server.lostMs !== null : server.findingSentence !== "" || server.gate !== Gate.None
     BText {
         objectName: "findingSentence"
         width: parent.width
-        text: Format.unbroken(Findings.named(part.server.findingKey, part.server.findingCode, part.server.findingSentence))
+        text: Session.assessed ? "" : Format.unbroken(Findings.named(part.server.findingKey, part.server.findingCode, part.server.findingSentence))
         wrapMode: Text.Wrap
         visible: text !== ""
     }
     BText {
         width: parent.width
-        text: part.server.findingCode
+        text: Session.assessed ? "" : part.server.findingCode
         code: true
         font.pixelSize: Theme.small
         color: Theme.color.muted
         visible: text !== ""
-        wrapMode: Text.WrapAnywhere
+        wrapMode: Text.Wrap
     }
     GateNote {
         objectName: "gateNote"
         width: parent.width
-        gate: part.server.gate
+        gate: Session.assessed ? Gate.None : part.server.gate
         why: Phrases.of(part.server.gateWhySaid, part.server.gateWhy)
         remedy: Phrases.of(part.server.gateRemedySaid, part.server.gateRemedy)
     }
@@ -41,14 +41,14 @@ InspectorPart {
     BText {
         objectName: "evidenceWhy"
         width: parent.width
-        text: part.server.why === part.server.gateWhy ? "" : Phrases.of(part.server.whySaid, part.server.why)
+        text: !Session.assessed && part.server.why === part.server.gateWhy ? "" : Format.unbroken(Format.titled(Phrases.of(part.server.whySaid, part.server.why)))
         visible: text !== ""
         color: Theme.color.muted
         wrapMode: Text.Wrap
     }
     BText {
         width: parent.width
-        text: part.server.remedy === part.server.gateRemedy ? "" : Phrases.of(part.server.remedySaid, part.server.remedy)
+        text: Session.assessed || part.server.remedy === part.server.gateRemedy ? "" : Phrases.of(part.server.remedySaid, part.server.remedy)
         visible: text !== ""
         color: Theme.color.muted
         wrapMode: Text.Wrap
@@ -56,15 +56,12 @@ InspectorPart {
     Repeater {
         model: FindingsModel { cluster: part.server.cluster; server: part.server.key }
         delegate: MarkRow {
-            required property string key
             required property string code
             required property string sentence
-            required property var problem
             objectName: "otherFinding:" + code
             width: parent.width
             iconName: "note"
-            text: problem ? (problem.args[2] === part.server.findingCode ? "" : Phrases.verdict(problem))
-                : key === part.server.key && code !== part.server.findingCode ? Findings.sentence(code, sentence) : ""
+            text: code !== "" && code !== part.server.findingCode ? Findings.sentence(code, sentence) : ""
             note: code
         }
     }

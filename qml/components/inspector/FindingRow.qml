@@ -25,11 +25,10 @@ Rectangle {
     required property int errorNumber
     required property bool ioStopped
     required property bool sqlStopped
-    required property bool readOnly
     required property bool lostInRecovery
-    readonly property string words: problem ? Phrases.verdict(problem) : code !== "" ? Findings.sentence(code, sentence)
+    readonly property string words: problem ? Format.titled(Phrases.verdict(problem)) : code !== "" ? Findings.sentence(code, sentence)
         : [stateText()].concat(otherProblems()).filter(part => part !== "").join(", ")
-          || (severity <= Severity.Notice ? qsTr("in downtime") : readOnly ? qsTr("read-only") : Words.state(state))
+          || qsTr("in downtime")
 
     signal gone
 
@@ -79,7 +78,7 @@ Rectangle {
             font.pixelSize: Theme.small
             color: Theme.color.muted
         }
-        NextStep { width: parent.width; visible: Boolean(row.problem); cluster: row.cluster; problem: row.problem; onTaken: row.gone() }
+        NextStep { width: parent.width; cluster: row.cluster; problem: row.problem; onTaken: row.gone() }
     }
     HoverHandler { id: hover }
     TapHandler { onTapped: row.go() }

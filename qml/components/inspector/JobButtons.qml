@@ -12,7 +12,7 @@ Row {
     required property var jobs ///< the JobsModel of that row
 
     spacing: Theme.gap
-    visible: (job.row.isOpen || job.row.hasFailed === true) && Session.mayWrite
+    visible: (job.row.isOpen || job.row.hasFailed === true) && Session.mayWrite && ServiceState.offers("control-job")
     BButton {
         readonly property bool resumes: job.row.state === "paused" || job.row.stop !== ""
         objectName: "pauseOrResume:" + job.row.id

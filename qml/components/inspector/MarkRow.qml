@@ -11,6 +11,7 @@ Item {
     property string text
     property string note
     property color ink: Theme.color.text
+    property color textInk: ink
     default property alias more: words.data ///< items below its texts
 
     visible: text !== ""
@@ -25,7 +26,7 @@ Item {
         id: words
         x: 14 + Theme.gap
         width: parent.width - x
-        BText { width: parent.width; text: Format.unbroken(row.text); color: row.ink; wrapMode: Text.Wrap }
+        BText { width: parent.width; text: Format.unbroken(row.text); color: row.textInk; wrapMode: Text.Wrap }
         BText {
             width: parent.width
             text: Format.unbroken(row.note)

@@ -5,28 +5,22 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// The latest recoveries of a cluster.
+/// The five latest recoveries of a cluster, or of all clusters.
 InspectorPart {
     id: part
 
-    property var recoveries: []
+    property string cluster
 
     title: qsTr("Recoveries")
-    visible: recoveries.length > 0
+    visible: recoveries.count > 0
+
     Repeater {
-        model: part.recoveries
-        delegate: MarkRow {
-            required property var modelData
-            width: parent.width
-            iconName: Words.isPartial(modelData) ? "lagging" : modelData.state === RecoveryState.Succeeded ? "ok" : modelData.state === RecoveryState.Running ? "recovery" : "notReplicating"
-            text: modelData.successorKey === "" ? modelData.failedKey
-                : qsTr("%1 took over from %2").arg(modelData.successorKey).arg(modelData.failedKey)
-            note: [Words.occasion(modelData), Words.result(modelData), Format.ago(modelData.startedMs)].join(" · ")
-            AcknowledgeLink {
-                uid: modelData.uid
-                failedKey: modelData.failedKey
-                visible: !modelData.acknowledged && modelData.state !== RecoveryState.Running
-            }
+        id: recoveries
+        model: RecoveriesModel { cluster: part.cluster }
+        delegate: RecoveryLine {
+            required property int index
+            width: part.width
+            visible: index < 5
         }
     }
 }

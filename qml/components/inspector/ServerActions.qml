@@ -19,9 +19,10 @@ Column {
     }
     Flow {
         width: parent.width
-        spacing: Theme.gap
+        spacing: Theme.unit
         BButton {
             objectName: "downtimeButton"
+            small: true
             iconName: "downtimed"
             text: qsTr("Downtime…")
             tip: qsTr("Shortcut: %1").arg("D")
@@ -30,6 +31,7 @@ Column {
         }
         BButton {
             objectName: "untilTomorrow"
+            small: true
             text: qsTr("Downtime until tomorrow…")
             tip: qsTr("Downtime until 9:00 tomorrow, with your last reason")
             whyNot: Session.mayWrite ? "" : Words.readOnly()
@@ -37,6 +39,7 @@ Column {
         }
         BButton {
             objectName: "moreButton"
+            small: true
             iconName: "chevron"
             iconAfter: true
             text: qsTr("More")

@@ -15,7 +15,7 @@ InspectorPart {
     MarkRow {
         width: parent.width
         iconName: "downtimed"
-        text: !part.server.downtimed ? "" : part.server.downtimeEndMs === null ? qsTr("In downtime")
+        text: !part.server.downtimed || part.server.lostInRecovery ? "" : part.server.downtimeEndMs === null ? qsTr("In downtime")
             : qsTr("In downtime, %1 left").arg(Format.left(part.server.downtimeEndMs))
         note: [part.server.downtimeOwner, part.server.downtimeReason].filter(word => word !== "").join(": ")
     }

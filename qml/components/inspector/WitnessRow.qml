@@ -25,7 +25,7 @@ Item {
     BText {
         id: head
         anchors { left: picture.right; leftMargin: Theme.unit + 2; right: age.left; rightMargin: Theme.gap }
-        text: row.key
+        text: Session.titleOf(row.key)
         cuts: true
         elide: Text.ElideMiddle
     }

@@ -4,7 +4,7 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// The facts for a decision: whether writes stop, what could be lost, the service's warnings, and the method.
+/// The facts for a decision: whether writes stop, what could be lost, and the method.
 InspectorPart {
     id: checks
 
@@ -20,15 +20,11 @@ InspectorPart {
             : checks.change.outageMs < 0 ? qsTr("Writes stop until you enable them again")
                                               : qsTr("Write outage: about %1").arg(Format.milliseconds(checks.change.outageMs))
     }
-    LossRow { width: parent.width; known: checks.change.knownLoss; whyUnknown: checks.change.unknownLoss }
-    Repeater {
-        model: checks.change.warnings
-        delegate: MarkRow {
-            required property string modelData
-            width: parent.width
-            iconName: "lagging"
-            text: Phrases.said(modelData)
-        }
+    LossRow {
+        width: parent.width
+        visible: text !== "" && !["transactions-lost", "transactions-at-risk"].some(code => Changes.foresees(checks.change.afterwards, code))
+        known: checks.change.knownLoss
+        whyUnknown: checks.change.unknownLoss
     }
     MarkRow {
         objectName: "method"

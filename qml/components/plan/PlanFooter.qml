@@ -5,14 +5,18 @@ import QtQuick.Layouts
 import Baton
 import Baton.Ui
 
-/// The actions that a plan allows now: confirm it, after typing the cluster's name where writes stop; undo it; close it.
+/// The actions that a change allows now: confirm it, after typing the cluster's name where writes stop; undo it; close it.
 Rectangle {
     id: footer
 
-    required property PlannedChange change
+    required property var change ///< a PlannedChange or a DrainChange
+    readonly property DrainChange drain: change as DrainChange
     property bool hasKeys: false ///< the sheet has the keyboard focus, so that the name can be typed at once
     readonly property bool named: change.nameToType === "" || nameField.text.trim() === change.nameToType
-    readonly property bool mayConfirm: change.confirmable && named && Session.state === SessionState.Live
+    readonly property bool lacksConsent: consent.visible && !consent.on
+    /// The service goes on with a drain when its panel is closed.
+    readonly property bool mustStay: change.state === ChangeState.Running && !drain
+    readonly property bool mayConfirm: change.confirmable && named && !lacksConsent && Session.state === SessionState.Live
 
     function confirm() {
         if (mayConfirm)
@@ -27,10 +31,32 @@ Rectangle {
         id: content
         anchors { left: parent.left; right: parent.right; top: parent.top; margins: Theme.pad; leftMargin: Theme.wide; rightMargin: Theme.wide }
         spacing: Theme.gap
+        RowLayout {
+            visible: footer.change.confirmable && footer.drain?.unprotected.length > 0
+            spacing: Theme.unit
+            BButton {
+                id: consent
+                objectName: "allowUnprotected"
+                quiet: true
+                on: footer.drain?.allowsUnprotected ?? false
+                iconName: on ? "ticked" : "unticked"
+                Accessible.name: consentText.text
+                Accessible.checkable: true
+                Accessible.checked: on
+                onClicked: footer.drain.allowsUnprotected = !on
+            }
+            BText {
+                id: consentText
+                Layout.fillWidth: true
+                text: Format.unbroken(qsTr("Allow the loss of protection, or of the last candidate, in: %1").arg(footer.drain?.unprotected.join(", ") ?? ""))
+                wrapMode: Text.Wrap
+                TapHandler { onTapped: consent.clicked() }
+            }
+        }
         BText {
             Layout.fillWidth: true
             visible: nameField.visible
-            text: footer.change.danger ? Plans.question(footer.change.danger)
+            text: footer.change.danger ? Format.unbroken(qsTr("Type %1 to confirm.").arg(footer.change.nameToType))
                 : (footer.change.destroys ? qsTr("This deletes data permanently. Type the server's name to continue: %1")
                                           : qsTr("Writes will stop. Type the cluster's name to continue: %1")).arg(Format.unbroken(footer.change.nameToType))
             wrapMode: Text.Wrap
@@ -52,7 +78,7 @@ Rectangle {
             objectName: "undoWhy"
             Layout.fillWidth: true
             visible: footer.change.state === ChangeState.Done && text !== ""
-            text: footer.change.undoWhy === "" ? "" : qsTr("Cannot be undone: %1").arg(Phrases.said(footer.change.undoWhy))
+            text: !footer.change.undoWhy ? "" : qsTr("Cannot be undone: %1").arg(Phrases.said(footer.change.undoWhy))
             wrapMode: Text.Wrap
             font.pixelSize: Theme.small
             color: Theme.color.muted
@@ -64,7 +90,7 @@ Rectangle {
             BButton {
                 objectName: "undoChange"
                 Layout.fillWidth: true
-                visible: footer.change.undoable
+                visible: footer.change.undoable ?? false
                 iconName: "undo"
                 text: qsTr("Undo…")
                 onClicked: footer.change.undo()
@@ -72,8 +98,8 @@ Rectangle {
             BButton {
                 objectName: "closePlan"
                 Layout.fillWidth: true
-                enabled: footer.change.state !== ChangeState.Running
-                text: footer.change.state === ChangeState.Running ? qsTr("Running…")
+                enabled: !footer.mustStay
+                text: footer.mustStay ? qsTr("Running…")
                     : footer.change.confirmable || footer.change.state === ChangeState.Planning ? qsTr("Cancel") : qsTr("Close")
                 onClicked: footer.change.close()
             }
@@ -84,7 +110,8 @@ Rectangle {
                 enabled: footer.mayConfirm
                 primary: true
                 dangerous: footer.change.nameToType !== ""
-                text: Plans.danger(footer.change.verb) || (footer.change.state === ChangeState.Changed ? qsTr("Confirm the new plan") : qsTr("Confirm"))
+                text: footer.drain ? (footer.drain.verb === "drain" ? qsTr("Drain") : qsTr("Undrain"))
+                    : Plans.danger(footer.change.verb) || (footer.change.state === ChangeState.Changed ? qsTr("Confirm the new plan") : qsTr("Confirm"))
                 onClicked: footer.confirm()
             }
         }

@@ -11,6 +11,7 @@ Column {
     required property PlannedChange change
     readonly property int state: change.state
     readonly property bool isPartial: state === ChangeState.Done && change.errors.length > 0
+    readonly property bool hasLost: state === ChangeState.Done && change.knownLoss > 0
     /// Only the leader's feed would have reported that the change began.
     readonly property bool mayHaveBegun: change.sent && change.refusal === Refusal.Said && !(Session.isLeader && Session.state === SessionState.Live)
 
@@ -22,15 +23,16 @@ Column {
     MarkRow {
         objectName: "planOutcome"
         width: parent.width
-        iconName: outcome.isPartial ? "lagging" : outcome.state === ChangeState.Done ? "ok" : outcome.state === ChangeState.Refused ? "gate"
+        iconName: outcome.hasLost ? "problem" : outcome.isPartial ? "lagging" : outcome.state === ChangeState.Done ? "ok" : outcome.state === ChangeState.Refused ? "gate"
                 : outcome.state === ChangeState.Failed ? "notReplicating" : outcome.state === ChangeState.Unsure ? "unknown" : "recovery"
-        ink: outcome.isPartial ? Theme.color.warning : outcome.state === ChangeState.Done ? Theme.color.good
+        ink: outcome.hasLost ? Theme.color.critical : outcome.isPartial ? Theme.color.warning : outcome.state === ChangeState.Done ? Theme.color.good
            : outcome.state === ChangeState.Failed || outcome.state === ChangeState.Unsure ? Theme.color.critical : Theme.color.text
         text: {
             switch (outcome.state) {
             case ChangeState.Planning: return qsTr("Planning…")
             case ChangeState.Running: return qsTr("Running")
-            case ChangeState.Done: return outcome.isPartial ? qsTr("Partly done") : outcome.change.measuredOutageMs === null ? qsTr("Done")
+            case ChangeState.Done: return outcome.isPartial ? qsTr("Partly done") : outcome.hasLost ? qsTr("Done, but transactions were lost")
+                : outcome.change.measuredOutageMs === null ? qsTr("Done")
                 : qsTr("Done. Write outage: %1").arg(Format.milliseconds(outcome.change.measuredOutageMs))
             case ChangeState.Refused: return outcome.mayHaveBegun ? qsTr("Failed. The audit shows whether anything was changed.") : qsTr("Refused. Nothing was changed.")
             case ChangeState.Failed: return outcome.change.undone ? qsTr("Failed. All steps were rolled back.") : qsTr("Failed")

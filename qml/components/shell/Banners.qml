@@ -4,23 +4,14 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// All notices about the service and about the cluster that is drawn, in the order of their importance.
+/// All notices about the service and about the fleet, in the order of their importance.
 BannerRow {
     id: banners
 
     required property PlannedChange change
     required property var facts ///< of the open cluster, or null
-    readonly property string clusterAlias: facts?.alias ?? ""
-    readonly property bool showsCluster: Navigation.page === "topology" && !Navigation.travels
-    readonly property bool showsFindings: showsCluster && !Session.assessed ///< in place of the VerdictBanner
     /// Changes when a banner's button has led somewhere.
     readonly property string place: Navigation.page + Navigation.dialog + Navigation.selectedKey + change.open
-
-    /// Whether the master is dead, and Baton is not about to replace it by itself.
-    function isDeadAndHeld(): bool {
-        return facts !== null && /^Dead(Co)?Master(AndSomeReplicas)?$/.test(facts.code)
-            && ![Gate.Open, Gate.Confirming, Gate.RecoveryInProgress].includes(facts.gate)
-    }
 
     objectName: "banners"
     idleText: qsTr("%n cluster(s)", "", Session.clusterCount) + " · " + qsTr("%n server(s)", "", Session.serverCount)
@@ -58,17 +49,7 @@ BannerRow {
         text: qsTr("The failover brake is engaged: a cluster does not fail over until you release it.")
         BButton { objectName: "releaseBrake"; text: qsTr("Release…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "brake" }
     }
-    BBanner {
-        objectName: "switchoverBanner"
-        urgency: 1
-        active: banners.facts?.obstacle === Obstacle.Switchover && banners.showsCluster
-        cluster: banners.clusterAlias
-        severity: ""
-        iconName: "recovery"
-        text: qsTr("A switchover is running. Writes pause until the new master is ready; do not make a server writable.")
-    }
-    ReturnedBanner { change: banners.change; cluster: banners.clusterAlias; isInView: banners.showsFindings; successorKey: banners.facts?.masterKey ?? "" }
-    TakeoverBanner { change: banners.change }
+    TakeoverBanner {}
     BBanner {
         objectName: "keyringBanner"
         active: Session.keyringError !== ""
@@ -84,16 +65,6 @@ BannerRow {
         BButton { objectName: "switchOn"; text: qsTr("Enable…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "recoverySwitch" }
     }
     BBanner {
-        readonly property var pause: ServiceState.pauseOf(Navigation.cluster)
-        objectName: "pauseBanner"
-        active: pause !== null && banners.showsCluster
-        cluster: banners.clusterAlias
-        iconName: "gate"
-        text: pause === null ? "" : qsTr("Automatic failover is paused (%1: %2).").arg(pause.owner).arg(pause.reason)
-            + (pause.end ? " " + qsTr("Ends %1.").arg(Format.moment(Date.parse(pause.end))) : "")
-        BButton { objectName: "resumeFailover"; text: qsTr("Resume…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "pause" }
-    }
-    BBanner {
         objectName: "jobBanner"
         active: ServiceState.pausedJobs.length > 0 && !["jobs", "problems"].includes(Navigation.page)
         text: qsTr("Paused jobs: %1").arg(ServiceState.pausedJobs.map(job => job.cluster + " · " + Jobs.title(job)).join(", "))
@@ -105,21 +76,10 @@ BannerRow {
         text: qsTr("Raft nodes that are down or unhealthy: %1").arg(Array.from(Session.failedNodes).map(node => node.name).join(", "))
     }
     BBanner {
-        objectName: "clusterFinding"
-        urgency: severity === "critical" || banners.facts?.code === "NoWriteableMasterStructureWarning" ? 1 : 0
-        active: banners.facts !== null && banners.facts.sentence !== "" && banners.showsFindings
-        cluster: banners.clusterAlias
-        severity: banners.facts === null || Findings.onlyStructure(banners.facts.code) ? "warning" : Words.severityName(banners.facts.severity)
-        text: banners.facts === null ? "" : Findings.named(banners.facts.findingKey, banners.facts.code, banners.facts.sentence)
-        note: banners.facts === null ? "" : Words.gate(banners.facts.gate)
-        noteIcon: banners.facts !== null && (banners.facts.gate === Gate.Open || banners.facts.gate === Gate.RecoveryInProgress) ? "recovery" : "gate"
-        BButton {
-            readonly property string successor: banners.facts?.readiness?.successorTitle ?? ""
-            objectName: "failOverDead"
-            visible: banners.isDeadAndHeld()
-            enabled: Session.mayWrite && banners.change.state !== ChangeState.Running
-            text: successor === "" ? qsTr("Fail over now…") : qsTr("Fail over to %1 now…").arg(successor)
-            onClicked: banners.change.previewOn(banners.facts.findingKey, "force-master-failover")
-        }
+        objectName: "olderServiceBanner"
+        active: Session.state === SessionState.Live && !Session.assessed
+        severity: ""
+        iconName: "note"
+        text: qsTr("This service is too old to assess its clusters, so the console shows only facts and analysis results. Upgrade the service.")
     }
 }

@@ -14,7 +14,8 @@ QtObject {
     /// it only `reads`. Without texts, so that a change of language makes no shortcut anew.
     readonly property var ofServers: [
         { name: "downtime", iconName: "downtimed", key: "D", words: "begin-downtime end-downtime" },
-        { name: "drain", single: true, iconName: "maintenance", words: "drain undrain patch reboot" },
+        { name: "drain", single: true, iconName: "maintenance", words: "drain patch reboot" },
+        { name: "undrain", single: true, iconName: "undo", words: "undrain" },
         { name: "promotion", iconName: "master", key: "P", words: "register-candidate promote" },
         { name: "tags", iconName: "tag", key: "T", words: "untag", reads: true },
         { name: "maintenance", iconName: "maintenance", words: "begin-maintenance end-maintenance" },
@@ -45,10 +46,21 @@ QtObject {
     readonly property ServerDetails server: ServerDetails { key: Navigation.selectedKey }
     readonly property TextEdit copier: TextEdit {}
 
+    /// Both open the change panel with the preview. `kind`: `server`, `host` or `data-center`.
+    function drain(kind: string, name: string): void { Navigation.drainAsked("drain", kind, name, "") }
+    function undrain(kind: string, name: string): void { Navigation.drainAsked("undrain", kind, name, "") }
+
+    /// The drain in force that has the server: its own, or else that of its host or data centre.
+    function drainWith(key: string): var {
+        return ServiceState.drainOf("server", key)
+            ?? ServiceState.openDrains.find(one => one.isInForce && Array.from(one.clusters).some(part => Array.from(part.servers).includes(key)))
+    }
+
     function text(name) {
         switch (name) {
         case "downtime": return qsTr("Downtime…")
         case "drain": return qsTr("Drain…")
+        case "undrain": return qsTr("Undrain…")
         case "promotion": return qsTr("Promotion rule…")
         case "tags": return qsTr("Tags…")
         case "maintenance": return qsTr("Maintenance…")
@@ -82,6 +94,8 @@ QtObject {
     function whyNot(command) {
         if (!Session.mayWrite && !command.reads)
             return Words.readOnly()
+        if (!ServiceState.offers(command.verb ?? command.name))
+            return qsTr("Not available in the demo.")
         if (command.ofCluster && Navigation.cluster === "")
             return qsTr("Open a cluster first.")
         if (command.name === "brake" && !ServiceState.isBraked)
@@ -92,6 +106,8 @@ QtObject {
             return qsTr("Select a server in the topology first.")
         if (command.single && Navigation.otherKeys.length > 0)
             return qsTr("Select only one server.")
+        if (command.name === "undrain")
+            return drainWith(Navigation.selectedKey) ? "" : qsTr("The server is not drained.")
         if (command.verb)
             return Acts.fits(command.verb, server) ? Acts.whyNot(command.verb, server) : qsTr("Does not apply to the selected server.")
         return command.name === "switch" && server.parentKey === "" ? qsTr("Select a replica.") : ""
@@ -118,6 +134,8 @@ QtObject {
         switch (name) {
         case "move":
         case "moveReplicas": return canvas.moves.begin(key, name === "moveReplicas")
+        case "drain": return drain("server", key)
+        case "undrain": return undrain(drainWith(key).kind, drainWith(key).name)
         case "switch": return change.previewSwitchTo(key)
         case "undo": return change.previewUndoOf(key)
         case "history": return Navigation.openAudit(key)

@@ -12,6 +12,13 @@ BBanner {
     readonly property bool isDying: stage !== null && (stage.recovering || !Findings.onlyStructure(stage.code))
     readonly property bool isAfter: stage !== null && stage.downtimedCount > 0
 
+    /// The demo opens on the drawing of that cluster.
+    function openStage(): void {
+        if (Session.teaches && stage !== null && Navigation.cluster === "")
+            Navigation.openCluster(stage.name)
+    }
+
+    onStageChanged: Qt.callLater(openStage)
     objectName: "demoGuide"
     active: Session.teaches
     urgency: 2

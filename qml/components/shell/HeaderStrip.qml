@@ -44,6 +44,7 @@ Rectangle {
             ProblemsButton {}
             BButton {
                 objectName: "recoverySwitch"
+                visible: ServiceState.offers("recoverySwitch")
                 quiet: true
                 iconName: Session.recoveriesDisabled ? "gate" : "recovery"
                 text: Session.recoveriesDisabled ? qsTr("Enable failovers…") : qsTr("Disable failovers…")

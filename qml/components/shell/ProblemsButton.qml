@@ -6,7 +6,7 @@ import QtQuick.Controls.Basic
 import Baton
 import Baton.Ui
 
-/// The number of problems, or what would keep a cluster from surviving its master; opens the list of both, worst first.
+/// The number of problems, or why there may be more than are known; opens their list, worst first.
 BButton {
     id: button
 
@@ -27,7 +27,7 @@ BButton {
         y: button.height + Theme.unit
         width: 420
         height: Math.min(contentHeight + 2 * padding, 480)
-        contentHeight: well.visible ? well.implicitHeight : findings.contentHeight + unready.height
+        contentHeight: well.visible ? well.implicitHeight : findings.contentHeight
         padding: Theme.unit
         focus: true
         background: Rectangle {
@@ -50,18 +50,11 @@ BButton {
                 current: ListView.isCurrentItem
                 onGone: panel.close()
             }
-            bottomMargin: unready.height
-            UnreadyClusters {
-                id: unready
-                y: findings.contentHeight
-                width: findings.width
-                onGone: panel.close()
-            }
             BText {
                 id: well
                 anchors.centerIn: parent
                 text: button.doubt !== "" ? button.doubt : qsTr("No problems.")
-                visible: findings.count === 0 && unready.count === 0
+                visible: findings.count === 0
                 color: Theme.color.muted
                 padding: Theme.wide
             }

@@ -26,7 +26,7 @@ Rectangle {
                 text: Words.page(modelData.name)
                 current: Navigation.page === modelData.name
                 count: modelData.name === "problems" ? Session.problemCount : 0
-                severity: Session.worst >= Severity.Critical ? "critical" : "warning"
+                severity: Words.severityName(Session.worst)
                 onClicked: Navigation.page = modelData.name
             }
         }

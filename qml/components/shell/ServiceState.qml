@@ -27,6 +27,8 @@ QtObject {
         keepsValue: true
     }
     readonly property bool isBraked: brake.value?.engaged ?? false
+    readonly property var missingInDemo: ["tags", "forget", "pause", "recoverySwitch", "rolling-restart", "schedule-switchover", "control-job", "discover", "alias",
+                                          "search-binlogs", "recover", "force-master-failover", "force-master-takeover", "rebuild", "fence", "unfence"]
     /// The keys of all published readers.
     readonly property var readers: {
         const keys = new Set()
@@ -35,6 +37,16 @@ QtObject {
                 keys.add(reader.host + ":" + reader.port)
         }
         return keys
+    }
+
+    /// The drain in force of exactly that server, host or data centre; null if there is none.
+    function drainOf(kind: string, name: string): var {
+        return openDrains.find(drain => drain.isInForce && drain.kind === kind && drain.name === name) ?? null
+    }
+
+    /// Whether an operation, or its dialog, can be used. The demo that a user opens lacks some.
+    function offers(operation: string): bool {
+        return !Session.teaches || !missingInDemo.includes(operation)
     }
 
     /// Null while the cluster's failover is not paused.

@@ -4,28 +4,29 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// The most urgent problem of all clusters, with its cause and one button. Among equals, the open cluster comes first.
+/// The most urgent problem of all clusters, with its cause and one button. Not where the page already begins with one as urgent.
 BBanner {
     id: banner
 
     required property var open ///< the facts of the open cluster, or null
-    readonly property var worst: finder.current
-    readonly property var facts: open?.problem && open.problem.severity === worst?.problem?.severity ? open : worst
+    readonly property var facts: finder.current
+    readonly property bool isOnPage: Navigation.page === "clusters" || Navigation.page === "problems"
+        || (Navigation.page === "topology" && !Navigation.travels && open?.problem?.severity === facts?.problem?.severity)
     readonly property ClusterFacts finder: ClusterFacts { name: Session.worstCluster }
 
     objectName: "verdictBanner"
-    active: Boolean(facts?.problem)
+    active: Boolean(facts?.problem) && !isOnPage && Session.state === SessionState.Live
     urgency: facts?.problem?.severity === "failed" ? 2 : severity === "critical" ? 1 : 0
     cluster: active ? facts?.alias + " · " + Statements.stateName(facts?.problem) : ""
     severity: facts?.severity === Severity.Critical ? "critical" : "warning"
-    text: Phrases.verdict(facts?.problem)
-    note: Phrases.verdict(facts?.cause?.text === facts?.problem?.text ? facts?.cause?.action : facts?.cause)
+    text: Format.titled(Phrases.verdict(facts?.problem))
+    note: Format.titled(Phrases.verdict(Statements.sequel(facts)))
 
     AdviceButton { id: advice; cluster: banner.facts?.name ?? ""; problem: banner.facts?.cause; command: problem?.commands[0] }
     // A step that can lose rows is offered only beside its price and the safe way.
     BButton {
         objectName: "showProblem"
-        visible: !advice.command
+        visible: !advice.isOffered
         text: qsTr("Show")
         onClicked: {
             Navigation.openCluster(banner.facts.name)

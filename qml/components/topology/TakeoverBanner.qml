@@ -4,23 +4,20 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// The latest takeover, until an operator acknowledges it. When the new master is dead, too, and its failover waits for
-/// that acknowledgement, a button replaces it now.
+/// The latest takeover, until an operator acknowledges it.
 BBanner {
     id: banner
 
-    required property PlannedChange change
     property string closed ///< the planned switch whose banner the user has closed
     property int formerRank: -1
 
     objectName: "takeoverBanner"
     cluster: Words.clusterOf(latest.successorKey)
     active: latest.uid !== "" && latest.uid !== closed
-    severity: latest.heldKey !== "" ? "critical" : latest.acknowledged ? "" : "warning"
-    iconName: latest.heldKey !== "" ? "problem" : "recovery"
+    severity: latest.acknowledged ? "" : "warning"
+    iconName: "recovery"
     text: (latest.acknowledged ? qsTr("Switchover: %1 took over from %2 %3.") : qsTr("%1 took over from %2 %3."))
         .arg(Session.titleOf(latest.successorKey)).arg(Session.titleOf(latest.failedKey)).arg(Format.ago(latest.endedMs))
-    note: latest.heldKey === "" ? "" : qsTr("%1 is down too. Its failover is blocked until this one is acknowledged.").arg(Session.titleOf(latest.heldKey))
 
     onRankChanged: {
         if (rank >= 0 && rank < formerRank) // it has moved under the pointer
@@ -54,13 +51,6 @@ BBanner {
             request.keys = [latest.failedKey]
             request.acknowledge(latest.uid, "seen by " + Words.owner())
         }
-    }
-    BButton {
-        objectName: "failOverNow"
-        visible: latest.heldKey !== ""
-        enabled: Session.mayWrite && banner.change.state !== ChangeState.Running
-        text: qsTr("Fail over now…")
-        onClicked: banner.change.previewOn(latest.heldKey, "force-master-failover")
     }
     BButton {
         objectName: "closeTakeover"

@@ -50,7 +50,7 @@ void Trace::collect(const QQuickItem &item, Seen &seen) const
 {
     const QString name = item.objectName();
     if (name == u"takeoverBanner" && item.property("active").toBool()) // also when it is folded behind a problem
-        seen.takeover = item.property("text").toString() + u' ' + item.property("note").toString();
+        seen.takeover = item.property("text").toString();
     if (!item.isVisible() || item.opacity() == 0)
         return;
     if (std::any_of(m_watched.cbegin(), m_watched.cend(), [&name](const QString &one) { return name.startsWith(one); }))
@@ -59,7 +59,7 @@ void Trace::collect(const QQuickItem &item, Seen &seen) const
         seen.servers.insert(name.mid(7), serverOf(item));
     else if (name.startsWith(u"cluster:"))
         seen.clusters << name.mid(8);
-    else if (const auto *change = item.property("change").value<QObject *>(); name == u"planSheet" && change)
+    else if (const auto *change = item.property("shown").value<QObject *>(); name == u"planSheet" && change)
         seen.plan = {{QStringLiteral("state"), change->property("state").toInt()},
                      {QStringLiteral("message"), change->property("message").toString()},
                      {QStringLiteral("undoable"), change->property("undoable").toBool()},

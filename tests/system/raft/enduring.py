@@ -99,7 +99,7 @@ class InterruptedRebuild(electing.Interrupted):
             asked.result()
         self.assertEqual((self.settled().name, self.has_its_own()), (successor.name, False))
         self.wait(lambda: servers.rows_of(old) == servers.rows_of(successor), 30, "it has the same rows")
-        self.assertNotIn("baton-skipped", str(self.baton.api(f"tags/{self.url('n1')}")))
+        self.assertNotIn("baton-skipped", str(self.baton.get(f"tags/{self.url('n1')}")))
 
     def test_a_rebuild_whose_leader_dies_leaves_the_server_alone_and_is_made_anew_by_the_next(self):
         old, successor, path = self.old_master_to_rebuild()

@@ -27,7 +27,6 @@ private Q_SLOTS:
     void summary();
     void wantedDelayIsNoLag();
     void digestFollowsEveryChange();
-    void structureIsANotice();
 };
 
 static FleetState stateOf(const QList<QJsonObject> &servers)
@@ -200,6 +199,7 @@ void TstFacts::summary()
     QCOMPARE(summary.worstLagSeconds, std::optional<qint64>(70));
     QCOMPARE(summary.laggingCount, 1);
     QCOMPARE(summary.notReplicatingCount, 1);
+    QCOMPARE(summary.problemCount, 2);
     QStringList troubled;
     for (const Trouble &trouble : troublesOf(store))
         troubled << trouble.id;
@@ -258,22 +258,6 @@ void TstFacts::wantedDelayIsNoLag()
     const KnownServerPtr known = state.find(words("d:3306"));
     QCOMPARE(factsOf(state, *known).delaySeconds, 3600);
     QCOMPARE(factsOf(state, *known).lagSeconds, std::optional<qint64>(5));
-}
-
-void TstFacts::structureIsANotice()
-{
-    KnownFinding finding;
-    finding.code = words("NoProblem");
-    finding.codes = words("ErrantGTIDStructureWarning");
-    QCOMPARE(severityOf(finding), Severity::Notice);
-    finding.code = words("FirstTierReplicaFailingToConnectToMaster");
-    QCOMPARE(severityOf(finding), Severity::Warning);
-    finding.code = words("UnreachableMaster");
-    QCOMPARE(severityOf(finding), Severity::Critical);
-    finding.downtimed = true;
-    QCOMPARE(severityOf(finding), Severity::Notice);
-    finding.code = words("TwoWriteableMasters");
-    QCOMPARE(severityOf(finding), Severity::Critical);
 }
 
 BATON_TEST(TstFacts)

@@ -22,9 +22,8 @@ private Q_SLOTS:
     void init() { begin(); }
     void clustersAreSortedAndFiltered();
     void clustersTellWhoWouldTakeOver();
-    void clustersTellWhatIsInTheWay();
+    void onlyTheServiceGradesACluster();
     void theLatestTakeoverIsTold();
-    void aHeldFailoverIsToldFirst();
     void inspectorFollows();
     void recoveriesOfACluster();
     void troublesOfACluster();
@@ -50,43 +49,24 @@ void TstListModels::clustersTellWhoWouldTakeOver()
     tell(changeOf(next(), "readiness-changed", {{words("readiness"), told}}));
     QVERIFY(readiness()[words("ready")].toBool());
     QCOMPARE(readiness()[words("successorKey")].toString(), words("a:3306"));
-    QVERIFY(!readiness()[words("successorTitle")].toString().isEmpty());
 }
 
-void TstListModels::clustersTellWhatIsInTheWay()
+void TstListModels::onlyTheServiceGradesACluster()
 {
     ClustersModel model;
-    ClustersModel unready;
-    unready.setUnready(true);
     model.listenTo(m_store.get());
-    unready.listenTo(m_store.get());
-    const auto obstacle = [&] {
-        const int count = unready.count();
-        const int value = model.value(0, "obstacle").toInt();
-        return std::pair(Obstacle::Value(value), count);
-    };
-    const auto tellReadiness = [&](const QStringList &gates) {
-        QJsonArray blockers;
-        for (const QString &gate : gates)
-            blockers << QJsonObject{{words("gate"), gate}};
-        const QJsonObject told{
-            {words("cluster"), words("m:3306")}, {words("ready"), gates.isEmpty()}, {words("blockers"), blockers}};
-        tell(changeOf(next(), "readiness-changed", {{words("readiness"), told}}));
-    };
-    QCOMPARE(obstacle(), std::pair(Obstacle::NotTold, 1));
-    tellReadiness({});
-    QTRY_COMPARE(obstacle(), std::pair(Obstacle::None, 0));
-    tellReadiness({words("anti-flapping")});
-    QTRY_COMPARE(obstacle(), std::pair(Obstacle::HeldByRecovery, 1));
-    tellReadiness({words("anti-flapping"), words("globally-disabled")});
-    QTRY_COMPARE(obstacle(), std::pair(Obstacle::HeldByRecovery, 1));
-    tellReadiness({words("globally-disabled")}); // told once, for all clusters
-    QTRY_COMPARE(obstacle(), std::pair(Obstacle::SwitchedOff, 0));
-    tellReadiness({words("anti-flapping"), words("no-candidate")}); // an acknowledgement alone would not help
-    QTRY_COMPARE(obstacle(), std::pair(Obstacle::NoSuccessor, 1));
-    tellReadiness({});
-    tell(serverChange(next(), serverJson(words("m"), {}, words("m"), {{words("ReadOnly"), true}})));
-    QTRY_COMPARE(obstacle(), std::pair(Obstacle::NoWriter, 1));
+    tell(serverChange(next(), serverJson(words("m"), {}, words("m"), {{words("contact"), words("unreachable")}})));
+    QTRY_COMPARE(model.value(0, "unreachableCount").toInt(), 1);
+    QCOMPARE(model.value(0, "severity").toInt(), int(Severity::Ok));
+    QVERIFY(!model.value(0, "assessed").toBool());
+
+    const QJsonObject problem{{words("severity"), words("failed")}, {words("servers"), QJsonArray{words("m:3306")}}};
+    const QJsonObject figures{{words("writes"), QJsonObject{{words("code"), words("writes-fail")}}}};
+    const QJsonObject assessment{
+        {words("cluster"), words("m:3306")}, {words("problems"), QJsonArray{problem}}, {words("figures"), figures}};
+    tell(changeOf(next(), "assessment-changed", {{words("assessment"), assessment}}));
+    QTRY_COMPARE(model.value(0, "severity").toInt(), int(Severity::Critical));
+    QCOMPARE(model.value(0, "figures").toJsonObject(), figures);
 }
 
 void TstListModels::takeOver(const char *failed, const char *successor, int secondsAgo, QJsonObject more)
@@ -119,21 +99,6 @@ void TstListModels::theLatestTakeoverIsTold()
     QCOMPARE(told(25 * kHour), QString());
     takeOver("older", "m", 120, {{words("Acknowledged"), true}, {words("AcknowledgedComment"), words("seen")}});
     QCOMPARE(told(), words("old"));
-}
-
-void TstListModels::aHeldFailoverIsToldFirst()
-{
-    takeOver("gone", "m", 60);
-    takeOver("other", "elsewhere", 5);
-    QCOMPARE(latestTakeover(m_store->state(), kNow)->recovery.uid, words("other"));
-    const QJsonObject evidence{{words("gate"), QJsonObject{{words("gate"), words("anti-flapping")}}}};
-    const QJsonObject analysis{{words("AnalyzedInstanceKey"), keyJson(words("m"))},
-                               {words("Analysis"), words("DeadMaster")}};
-    const QJsonObject finding{{words("analysis"), analysis}, {words("evidence"), evidence}};
-    tell(changeOf(next(), "finding-opened", {{words("finding"), finding}}));
-    const auto held = latestTakeover(m_store->state(), kNow);
-    QCOMPARE(held->recovery.uid, words("gone"));
-    QCOMPARE(held->heldKey, words("m:3306"));
 }
 
 void TstListModels::clustersAreSortedAndFiltered()

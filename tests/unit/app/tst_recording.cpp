@@ -62,6 +62,7 @@ void TstRecording::everyMessageIsUnderstood()
     QCOMPARE(summary.masterKey, recovery.successorKey);
     QCOMPARE(summary.code, QString());     // the lost one's finding is silenced with it
     QCOMPARE(summary.unreachableCount, 1); // the old master is still dead
+    QCOMPARE(summary.problemCount, 1);
     QVERIFY(!recovery.summary.isEmpty());
     QVERIFY(recovery.steps.size() > 5);
     for (const KnownStep &step : recovery.steps)

@@ -19,12 +19,10 @@ class TstStatement : public StoreTest
 
     ClusterSummary summary() const { return summaryOf(m_store->state(), u"m:3306"_s); }
 
-    void tellReadiness(const QString &outcome, const Protection &protection)
+    void tellReadiness(const QString &outcome)
     {
-        const QJsonObject readiness{{u"cluster"_s, u"m:3306"_s},
-                                    {u"ready"_s, true},
-                                    {u"protection"_s, toJson(protection)},
-                                    {u"statement"_s, QJsonObject{{u"outcome"_s, outcome}}}};
+        const QJsonObject readiness{
+            {u"cluster"_s, u"m:3306"_s}, {u"ready"_s, true}, {u"statement"_s, QJsonObject{{u"outcome"_s, outcome}}}};
         tell(changeOf(next(), "readiness-changed", {{u"readiness"_s, readiness}}));
     }
 
@@ -60,21 +58,13 @@ class TstStatement : public StoreTest
 private Q_SLOTS:
     void init() { begin(); }
 
-    void aClusterThatLacksItsProtectionIsNotHealthy()
-    {
-        tellReadiness(u"may-lose"_s, {});
-        QCOMPARE(summary().obstacle, ui::Obstacle::None);
-        tellReadiness(u"may-lose"_s, {.configured = DurabilityPolicy::Lossless});
-        QCOMPARE(summary().obstacle, ui::Obstacle::Unprotected);
-    }
-
     void aHalfMovedClusterIsNotCalledBlocked()
     {
-        tellReadiness(u"blocked"_s, {});
+        tellReadiness(u"blocked"_s);
         const QJsonObject plan{{u"successor"_s, QJsonObject{{u"host"_s, u"m"_s}, {u"port"_s, 3306}}}};
         tell(changeOf(next(), "recovery-begun", {{u"recovery"_s, QJsonObject{{u"UID"_s, u"u"_s}}}, {u"plan"_s, plan}}));
         QVERIFY(!summary().readiness);
-        tellReadiness(u"replacing"_s, {});
+        tellReadiness(u"replacing"_s);
         QVERIFY(summary().readiness);
     }
 
@@ -84,7 +74,7 @@ private Q_SLOTS:
         QStringList outcomes;
         for (const QJsonObject &readiness : demoReadiness(makeDemoFleet(now, Wall(1000h)), now))
             outcomes << readiness[u"statement"][u"outcome"].toString();
-        QCOMPARE(outcomes.join(u' '), u"lossless blocked may-lose may-lose lossless blocked"_s);
+        QCOMPARE(outcomes.join(u' '), u"lossless may-lose may-lose may-lose lossless may-lose"_s);
     }
 
     void everySentenceIsTranslated()
