@@ -116,6 +116,10 @@ bool AlertTracker::isDue(const QString &key, const WantedAlert &wanted, bool isO
 QList<Notice> AlertTracker::update(const WantedAlerts &wanted, Mono now, Wall wall, Alerts &open)
 {
     QList<Notice> notices;
+    // While this process stood still, a server may have failed again, which the assessments do not show yet.
+    constexpr Duration kLongestGap = 10s;
+    if (std::exchange(m_updated, now) < now - kLongestGap)
+        m_pending.removeIf([](const auto &one) { return one.value().data.isEmpty(); });
     QHash<QString, Pending> pending;
     // The plan stands for the problem, which may be back when it has failed.
     for (const auto &[key, one] : m_pending.asKeyValueRange()) {

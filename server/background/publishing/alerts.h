@@ -37,6 +37,7 @@ private:
 
     QHash<QString, InPlan> m_inPlans; ///< by server
     QHash<QString, Pending> m_pending;
+    Mono m_updated = kNever;
 };
 
 } // namespace baton

@@ -65,6 +65,16 @@ class TstAlerts : public QObject
     }
 
 private Q_SLOTS:
+    void theTimeForWhichBatonStoodStillResolvesNothing()
+    {
+        Pager pager;
+        QVERIFY(pager.during(30, {deadMaster()}).contains(u"firing"));
+        QCOMPARE(pager.during(2, {}), QString());
+        pager.now += 66s;
+        QCOMPARE(pager.during(1, {}), QString());
+        QCOMPARE(pager.during(30, {deadMaster()}), QString());
+    }
+
     void eachProblemHasARowAndEachRowAProblem()
     {
         QFile file(u"model/assessment/wording.cpp"_s);

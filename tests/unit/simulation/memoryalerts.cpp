@@ -48,6 +48,19 @@ bool MemoryLife::hasOpenAlert(const QString &host, const Seen &seen) const
     return isPaged(host) || isOneOfWriters || (waitsForSource && (isPaged(source) || isSilenced(source)));
 }
 
+static QString alertsAbout(const QString &host, const QList<QJsonObject> &events)
+{
+    QString lines;
+    for (const QJsonObject &event : events) {
+        const QJsonValue data = event[u"data"];
+        if (data.toObject().contains(u"status") && data[u"server"].toString().section(u':', 0, 0) == host)
+            lines += u"\n  event %1 of %2: %3 %4, %5"_s.arg(event[u"sequence"].toVariant().toString(),
+                                                            event[u"timestamp"].toString(), event[u"type"].toString(),
+                                                            data[u"status"].toString(), data[u"title"].toString());
+    }
+    return lines;
+}
+
 bool MemoryLife::hasFailedJob() const
 {
     return std::ranges::any_of(m_service->real.jobBook.list().valueOr({}), &Job::hasFailed)
@@ -67,7 +80,8 @@ void MemoryLife::checkPage(const QJsonObject &event, const Seen &seen)
         m_rules.violations << u"planned work has paged: "_s + summary;
     if (data[u"status"] == u"resolved"_s && event[u"type"] != u"alert.recovery"_s && m_brokenFor.value(host) > kNoticed
         && !hasOpenAlert(host, seen))
-        m_rules.violations << u"%1 is still broken, and its last alert was resolved: %2"_s.arg(host, summary);
+        m_rules.violations << u"%1 is still broken, and its last alert was resolved:%2"_s.arg(
+            host, alertsAbout(host, m_site.pager.events()));
 }
 
 /// Time counts only while a node leads, has its backend, and runs no plan. `interval` has passed since the last call.
@@ -93,8 +107,8 @@ void MemoryLife::watchPager(Duration interval)
         }
         time += interval;
         if (time > 1min && time <= 1min + interval && !hasOpenAlert(host, seen))
-            m_rules.violations << u"%1 has been broken for a minute, and nobody is paged;%2"_s.arg(host,
-                                                                                                   problemsAbout(host));
+            m_rules.violations << u"%1 has been broken for a minute, and nobody is paged;%2"_s.arg(
+                host, problemsAbout(host) + alertsAbout(host, events));
     }
 }
 

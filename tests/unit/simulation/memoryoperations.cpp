@@ -381,6 +381,7 @@ QString MemoryLife::restore(const QString & /*server*/, const QString & /*other*
     // A backup has neither the brake nor the open alerts, and nobody fences former masters or rejoins the servers that were left behind.
     m_rules.set(Switch::Braked, false);
     m_site.resolveAlerts();
+    m_brokenFor.clear();
     m_leftBehind = m_outside;
     // Nor does it say that a master without replicas ought to use semi-sync.
     m_hasSemiSync = m_hasSemiSync && m_world.servers.state(m_lastMaster).awaitsReplicas();

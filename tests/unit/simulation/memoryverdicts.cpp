@@ -80,13 +80,21 @@ QStringList MemoryLife::wrongFigures(const Seen &seen) const
     return wrong;
 }
 
+/// The analysis reports waiting commits too, once it has seen them.
+static QString kindOfProblem(const QString &code, const QStringList &args)
+{
+    if (code != u"analysis")
+        return code;
+    return args.last().startsWith(u"LockedSemiSyncMaster") ? u"commits-wait"_s : args.last();
+}
+
 /// A preview does not foresee what hooks do, or that a recovery blocks the next one.
 static QStringList foreseeableCodes(const QList<ClusterProblem> &problems)
 {
     QStringList codes;
     for (const ClusterProblem &problem : problems) {
         if (!problem.what.code.startsWith(u"hook") && !problem.what.args.contains(toString(Gate::AntiFlapping)))
-            codes << problem.what.code.toString();
+            codes << kindOfProblem(problem.what.code.toString(), problem.what.args);
     }
     return codes;
 }
@@ -111,7 +119,7 @@ std::optional<std::pair<QStringList, QStringList>> MemoryLife::promiseOf(const Q
         return std::nullopt;
     QStringList added;
     for (const QJsonValue problem : afterwards[u"problems"].toArray())
-        added << problem[u"code"].toString();
+        added << kindOfProblem(problem[u"code"].toString(), problem[u"args"].toVariant().toStringList());
     return std::pair(foreseeableCodes(problemsOfCluster()), added);
 }
 
