@@ -77,7 +77,7 @@ Figure lagFigure(const Explanation &told, const Assessment &assessment)
             && !told.silenced.contains(server->key()))
             worst = std::max(worst.value_or(0), *instance.lagSeconds - qint64(instance.replication.sqlDelay));
     }
-    if (!worst)
+    if (!worst || !told.cluster->master() || !told.cluster->master()->observation.valid())
         return {{}, {u"figure-unknown"}};
     return {problemAmong(assessment, {u"lag"}) ? ClusterState::Warning : ClusterState::Ok,
             {u"lag-seconds", {QString::number(*worst)}}};

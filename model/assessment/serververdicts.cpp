@@ -3,6 +3,7 @@
 //
 // The state, the label and the roles of each server.
 #include "model/assessment/problemrules.h"
+#include "model/durability/eligibility.h"
 #include "model/topology/drainedservers.h"
 
 #include <algorithm>
@@ -102,9 +103,8 @@ QList<QStringView> rolesOf(const Server &server, const Explanation &told)
     const std::optional<Protection> &protection = told.protection;
     const bool isManaged = protection && protection->policy != DurabilityPolicy::Unmanaged;
     const ServerPtr source = told.cluster->find(server.instance.replication.master);
-    const bool acknowledges = isManaged
-        ? protection->acknowledgers.contains(key)
-        : server.instance.semiSync.replicaStatus && source && source->instance.semiSync.masterStatus;
+    const bool isAwaited =
+        isManaged ? protection->acknowledgers.contains(key) : source && source->instance.semiSync.masterStatus;
     const DrainPhase drain = drainPhaseOf(server);
     const auto needsRebuild = [&key](const Explanation::Stray &one) {
         return one.server->key() == key && !one.mayRejoin.ok() && one.mayRejoin.error().reason.code == u"needs-rebuild";
@@ -113,7 +113,7 @@ QList<QStringView> rolesOf(const Server &server, const Explanation &told)
         {isMaster, u"master"},
         {responds && !server.instance.readOnly, u"writable"},
         {responds && isMaster && protection && protection->state == ProtectionState::Alone, u"commits-alone"},
-        {responds && acknowledges, u"acknowledges"},
+        {isAwaited && isAcknowledging(server), u"acknowledges"},
         {told.readiness && told.readiness->ready() && told.readiness->successor == key, u"next-master"},
         {drain == DrainPhase::Draining, u"draining"},
         {drain == DrainPhase::Safe, u"drained"},

@@ -102,6 +102,15 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     // Of Baton itself
     {u"brake-engaged", u"No automatic recovery starts: %1"},
     {u"node-down", u"The Baton node %1 is down, or cut off. Failovers need a majority of the nodes."},
+    // Only in previews
+    {u"two-writers", u"More than one server is writable: %1."},
+    {u"transactions-lost", u"At least %1 will be lost."},
+    {u"no-new-problem", u"Baton expects no new problem."},
+    {u"transactions-at-risk", u"Transactions may be lost: %1."},
+    {u"below-drained", u"%1 replicates from %2, which is drained, and may be switched off."},
+    {u"leaves-cluster", u"%1 does not replicate in this cluster."},
+    {u"protected", u"The cluster is protected (%1)."},
+    {u"unprotected", u"The cluster is not protected."},
     // The labels of servers, and the figures of a cluster
     {u"is-down", u"Does not respond"},
     {u"is-unreadable", u"Cannot be read"},
@@ -137,15 +146,6 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"lag-seconds", u"%1 s"},
     {u"next-server", u"%1"},
     {u"next-none", u"No automatic failover"},
-    // Only in previews
-    {u"two-writers", u"More than one server is writable: %1."},
-    {u"transactions-lost", u"At least %1 will be lost."},
-    {u"no-new-problem", u"Baton expects no new problem."},
-    {u"transactions-at-risk", u"Transactions may be lost: %1."},
-    {u"below-drained", u"%1 replicates from %2, which is drained, and may be switched off."},
-    {u"leaves-cluster", u"%1 does not replicate in this cluster."},
-    {u"protected", u"The cluster is protected (%1)."},
-    {u"unprotected", u"The cluster is not protected."},
     // Why a planner refuses
     {u"unproven", u"the durability policy %1 allows no failover without proof that nothing is lost: %2"},
     {u"would-lose", u"%1 is the best replica, and lacks at least %2"},
