@@ -13,6 +13,7 @@ import pymysql
 from sandbox.flavours.base import IS_READ_ONLY
 from harness import ApiError
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
+from sandbox.topology import WRITER, WRITER_PASSWORD
 
 from .. import servers
 from ..changes.moving import Mover
@@ -318,8 +319,9 @@ class AfterTheFirstHook(Switcher):
             session("ROLLBACK")
             switchover = people.submit(self.move, AUTO, "n1", "n2")
             self.wait(self.began.exists, 30, "the hook runs")
-            session("BEGIN")
-            session("INSERT INTO test_baton.acknowledged VALUES (2, 0)")
+            master = self.sb.master  # on MySQL 8, Baton may not kill root's sessions without SYSTEM_USER
+            application = pymysql.connect(host=master.host, port=master.port, user=WRITER, password=WRITER_PASSWORD)
+            self.enterContext(contextlib.closing(application)).cursor().execute("INSERT INTO test_baton.acknowledged VALUES (2, 0)")
             self.wait(lambda: self.sb.master.sql("SELECT 1 FROM information_schema.innodb_trx WHERE trx_started < NOW() - INTERVAL 2 SECOND"),
                       10, "it is a long transaction")
             self.goes.touch()
