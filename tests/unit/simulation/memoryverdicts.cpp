@@ -80,11 +80,11 @@ QStringList MemoryLife::wrongFigures(const Seen &seen) const
     return wrong;
 }
 
-/// The analysis reports waiting commits too, once it has seen them.
+/// Some facts have a second code once the analysis has seen them.
 static QString kindOfProblem(const QString &code, const QStringList &args)
 {
     if (code != u"analysis")
-        return code;
+        return code == u"old-master-written" ? u"errant"_s : code;
     return args.last().startsWith(u"LockedSemiSyncMaster") ? u"commits-wait"_s : args.last();
 }
 
