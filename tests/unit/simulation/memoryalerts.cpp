@@ -106,6 +106,8 @@ void MemoryLife::watchPager(Duration interval)
             continue;
         }
         time += interval;
+        if (steadyNow() < m_batonWakes) // it cannot page, but must not resolve anything when it wakes
+            time = std::min<Duration>(time, 25s);
         if (time > 1min && time <= 1min + interval && !hasOpenAlert(host, seen))
             m_rules.violations << u"%1 has been broken for a minute, and nobody is paged;%2"_s.arg(
                 host, problemsAbout(host) + alertsAbout(host, events));

@@ -119,6 +119,7 @@ QString MemoryLife::crash(const QString & /*baton*/, const QString &seconds)
 QString MemoryLife::suspend(const QString & /*baton*/, const QString &seconds)
 {
     m_service->suspend(durationOf(seconds));
+    m_batonWakes = steadyNow() + durationOf(seconds);
     after(durationOf(seconds), [] {});
     return {};
 }

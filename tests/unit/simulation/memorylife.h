@@ -270,6 +270,7 @@ private:
     bool m_hasLastingFault = false; ///< the present step has had one
     std::list<std::thread> m_faultThreads;
     SteadyTime m_batonReturns;            ///< if it is dead
+    SteadyTime m_batonWakes;              ///< if it is suspended
     std::function<void()> m_atEachChange; ///< see reachMoment()
     bool m_isBackendHanging = false;
     int m_installations = 0;
