@@ -80,8 +80,9 @@ private Q_SLOTS:
         Bench b;
         QVERIFY(b.marking.beginDowntime(kMe, kDb1, QStringLiteral("ops"), QStringLiteral("disk"), 0s).ok());
         QCOMPARE(b.one("select end_timestamp from database_instance_downtime"), QStringLiteral("2026-03-01 12:10:00"));
-        QCOMPARE(b.told,
-                 QStringList{QStringLiteral("begin-downtime|owner: ops, reason: disk, until: 2026-03-01 12:10:00")});
+        QCOMPARE(
+            b.told,
+            QStringList{QStringLiteral("begin-downtime|owner: ops, reason: disk, until: 2026-03-01 12:10:00, by: me")});
         QCOMPARE(*b.marking.endDowntime(kMe, kDb1), true);
         QCOMPARE(*b.marking.endDowntime(kMe, kDb1), false);
     }
