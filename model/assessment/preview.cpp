@@ -174,6 +174,8 @@ QStringList afterwardsLines(const QJsonObject &preview)
 {
     QStringList lines;
     for (const QJsonValue problem : preview[u"afterwards"][u"problems"].toArray()) {
+        if (problem[u"code"].toString().startsWith(u"transactions-")) // the plan's own text has its losses
+            continue;
         lines << u"Afterwards: "_s + problem[u"text"].toString();
         for (const QJsonValue consequence : problem[u"consequences"].toArray())
             lines << u"  Effect: "_s + consequence[u"text"].toString();
