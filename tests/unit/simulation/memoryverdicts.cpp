@@ -83,8 +83,10 @@ QStringList MemoryLife::wrongFigures(const Seen &seen) const
 /// Some facts have a second code once the analysis has seen them.
 static QString kindOfProblem(const QString &code, const QStringList &args)
 {
+    if (code == u"old-master-written")
+        return u"errant"_s;
     if (code != u"analysis")
-        return code == u"old-master-written" ? u"errant"_s : code;
+        return code == u"below-drained" ? u"drain-not-safe"_s : code;
     return args.last().startsWith(u"LockedSemiSyncMaster") ? u"commits-wait"_s : args.last();
 }
 
@@ -109,7 +111,9 @@ std::optional<std::pair<QStringList, QStringList>> MemoryLife::promiseOf(const Q
         {u"stop"_s, {u"stop-replica"_s, first}},
         {u"start"_s, {u"start-replica"_s, first}},
         {u"restart"_s, {u"restart-replica"_s, first}}};
-    if (!orders.contains(words.first()))
+    // The assessment may not show these switches yet, and a preview knows nothing of them.
+    if (!orders.contains(words.first()) || m_rules.isOn(RuleMonitor::Switch::Disabled)
+        || m_rules.isOn(RuleMonitor::Switch::Paused))
         return std::nullopt;
     const FleetPtr fleet = m_service->watch.fleet();
     const Result<Plan> plan = planChange(*fleet, orders.value(words.first()), m_policy);
@@ -125,11 +129,11 @@ std::optional<std::pair<QStringList, QStringList>> MemoryLife::promiseOf(const Q
 
 QString MemoryLife::brokenPromise(const QStringList &before, const QStringList &added) const
 {
-    static const QStringList kOnlyInPreviews{u"leaves-cluster"_s, u"below-drained"_s, u"transactions-at-risk"_s};
+    static const QStringList kNeedNotFollow{u"leaves-cluster"_s, u"drain-not-safe"_s, u"transactions-at-risk"_s};
     const QStringList after = foreseeableCodes(problemsOfCluster());
     const auto isUnforeseen = [&](const QString &code) { return !before.contains(code) && !added.contains(code); };
     const auto isUnfounded = [&](const QString &code) {
-        return !after.contains(code) && !kOnlyInPreviews.contains(code);
+        return !after.contains(code) && !kNeedNotFollow.contains(code);
     };
     if (std::ranges::none_of(after, isUnforeseen) && std::ranges::none_of(added, isUnfounded))
         return {};
