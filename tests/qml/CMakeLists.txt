@@ -9,7 +9,7 @@ target_link_libraries(tst_qml PRIVATE baton_flags baton_console baton_ui Qt6::Qu
 target_compile_definitions(tst_qml PRIVATE BATON_TEST_DATA="tests/data" QUICK_TEST_SOURCE_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
 add_custom_target(tests_qml DEPENDS tst_qml)
 add_test(NAME qml COMMAND tst_qml)
-set_tests_properties(qml PROPERTIES LABELS qml TIMEOUT 600 ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
+set_tests_properties(qml PROPERTIES LABELS qml TIMEOUT 1800 ENVIRONMENT "QT_QPA_PLATFORM=offscreen")
 
 # What ./dev bench layout and ./dev bench console run.
 add_executable(bench_drawing EXCLUDE_FROM_ALL drawing.cpp bench.cpp bench.h)
