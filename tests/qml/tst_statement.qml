@@ -81,8 +81,8 @@ Item {
                 const top = () => stable("canvas").mapToItem(null, 0, 0).y
                 const shown = () => all(item => item instanceof BBanner).sort((a, b) => a.y - b.y).map(item => item.objectName).join()
                 assess(master, [])
+                waitUntil(() => shown() === "")
                 const before = top()
-                compare(shown(), "")
                 Bench.playOn(20000)
                 shows("takeoverBanner", "shop-main\ndb-07 took over")
                 Bench.tell("audit", { audit: { type: "disable-global-recoveries" } })
