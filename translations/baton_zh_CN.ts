@@ -23,10 +23,6 @@
             <translation>确认 %1 的切换记录</translation>
         </message>
         <message>
-            <source>This recovery can block the cluster's next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.</source>
-            <translation>在确认或超过 RecoveryPeriodBlockSeconds 之前，本次切换可能阻止该集群的下一次故障切换。</translation>
-        </message>
-        <message>
             <source>Reason</source>
             <translation>原因</translation>
         </message>
@@ -37,6 +33,14 @@
         <message>
             <source>The cluster now</source>
             <translation>集群现状</translation>
+        </message>
+        <message>
+            <source>Acknowledge the recoveries of %1</source>
+            <translation>确认 %1 的所有切换记录</translation>
+        </message>
+        <message>
+            <source>An unacknowledged recovery can block the next failover for RecoveryPeriodBlockSeconds. If no other blocker is left, a master that is down now is replaced as soon as you acknowledge.</source>
+            <translation>未确认的切换可能在 RecoveryPeriodBlockSeconds 内阻止下一次故障切换。如果没有其他阻碍，确认后会立即替换当前已宕机的主库。</translation>
         </message>
     </context>
     <context>
@@ -138,6 +142,10 @@
         <message>
             <source>Acknowledge</source>
             <translation>确认</translation>
+        </message>
+        <message>
+            <source>Unblock the failover</source>
+            <translation>解除对故障切换的阻止</translation>
         </message>
     </context>
     <context>
@@ -247,6 +255,10 @@
         <message>
             <source>Drain this data centre…</source>
             <translation>排空此数据中心…</translation>
+        </message>
+        <message>
+            <source>Undrain this data centre…</source>
+            <translation>取消排空此数据中心…</translation>
         </message>
     </context>
     <context>
@@ -407,7 +419,7 @@
         </message>
         <message>
             <source>safe to switch off</source>
-            <translation>可以安全关机</translation>
+            <translation>可以安全关闭</translation>
         </message>
         <message>
             <source>draining</source>
@@ -704,6 +716,10 @@
         <message>
             <source>Other problems</source>
             <translation>其他问题</translation>
+        </message>
+        <message>
+            <source>Details</source>
+            <translation>详情</translation>
         </message>
     </context>
     <context>
@@ -1147,14 +1163,6 @@
         <message>
             <source>Cluster %1</source>
             <translation>集群 %1</translation>
-        </message>
-        <message>
-            <source>Reason</source>
-            <translation>原因</translation>
-        </message>
-        <message>
-            <source>kernel upgrade</source>
-            <translation>内核升级</translation>
         </message>
     </context>
     <context>
@@ -2610,6 +2618,14 @@
             <source>Undrain</source>
             <translation>取消排空</translation>
         </message>
+        <message>
+            <source>Reason</source>
+            <translation>原因</translation>
+        </message>
+        <message>
+            <source>kernel upgrade</source>
+            <translation>内核升级</translation>
+        </message>
     </context>
     <context>
         <name>PlanNews</name>
@@ -3148,6 +3164,10 @@
             <source>unreachable, as expected</source>
             <translation>不可达，符合预期</translation>
         </message>
+        <message>
+            <source>%1 rejoins as a replica</source>
+            <translation>%1 作为从库重新加入</translation>
+        </message>
     </context>
     <context>
         <name>Plot</name>
@@ -3652,6 +3672,14 @@
         <message>
             <source>Drain its data centre…</source>
             <translation>排空其数据中心…</translation>
+        </message>
+        <message>
+            <source>Undrain its host…</source>
+            <translation>取消排空其主机…</translation>
+        </message>
+        <message>
+            <source>Undrain its data centre…</source>
+            <translation>取消排空其数据中心…</translation>
         </message>
     </context>
     <context>

@@ -23,10 +23,6 @@
             <translation>確認 %1 的切換紀錄</translation>
         </message>
         <message>
-            <source>This recovery can block the cluster's next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.</source>
-            <translation>在確認或超過 RecoveryPeriodBlockSeconds 之前，本次切換可能阻止該叢集的下一次容錯移轉。</translation>
-        </message>
-        <message>
             <source>Reason</source>
             <translation>原因</translation>
         </message>
@@ -37,6 +33,14 @@
         <message>
             <source>The cluster now</source>
             <translation>叢集現況</translation>
+        </message>
+        <message>
+            <source>Acknowledge the recoveries of %1</source>
+            <translation>確認 %1 的所有切換紀錄</translation>
+        </message>
+        <message>
+            <source>An unacknowledged recovery can block the next failover for RecoveryPeriodBlockSeconds. If no other blocker is left, a master that is down now is replaced as soon as you acknowledge.</source>
+            <translation>未確認的切換可能在 RecoveryPeriodBlockSeconds 內阻止下一次容錯移轉。如果沒有其他阻礙，確認後會立即替換目前已停機的主節點。</translation>
         </message>
     </context>
     <context>
@@ -138,6 +142,10 @@
         <message>
             <source>Acknowledge</source>
             <translation>確認</translation>
+        </message>
+        <message>
+            <source>Unblock the failover</source>
+            <translation>解除對容錯移轉的阻止</translation>
         </message>
     </context>
     <context>
@@ -247,6 +255,10 @@
         <message>
             <source>Drain this data centre…</source>
             <translation>排空此資料中心…</translation>
+        </message>
+        <message>
+            <source>Undrain this data centre…</source>
+            <translation>取消排空此資料中心…</translation>
         </message>
     </context>
     <context>
@@ -407,7 +419,7 @@
         </message>
         <message>
             <source>safe to switch off</source>
-            <translation>可以安全關機</translation>
+            <translation>可以安全關閉</translation>
         </message>
         <message>
             <source>draining</source>
@@ -704,6 +716,10 @@
         <message>
             <source>Other problems</source>
             <translation>其他問題</translation>
+        </message>
+        <message>
+            <source>Details</source>
+            <translation>詳細資訊</translation>
         </message>
     </context>
     <context>
@@ -1147,14 +1163,6 @@
         <message>
             <source>Cluster %1</source>
             <translation>叢集 %1</translation>
-        </message>
-        <message>
-            <source>Reason</source>
-            <translation>原因</translation>
-        </message>
-        <message>
-            <source>kernel upgrade</source>
-            <translation>核心升級</translation>
         </message>
     </context>
     <context>
@@ -2610,6 +2618,14 @@
             <source>Undrain</source>
             <translation>取消排空</translation>
         </message>
+        <message>
+            <source>Reason</source>
+            <translation>原因</translation>
+        </message>
+        <message>
+            <source>kernel upgrade</source>
+            <translation>核心升級</translation>
+        </message>
     </context>
     <context>
         <name>PlanNews</name>
@@ -3148,6 +3164,10 @@
             <source>unreachable, as expected</source>
             <translation>無法連線，符合預期</translation>
         </message>
+        <message>
+            <source>%1 rejoins as a replica</source>
+            <translation>%1 作為副本重新加入</translation>
+        </message>
     </context>
     <context>
         <name>Plot</name>
@@ -3652,6 +3672,14 @@
         <message>
             <source>Drain its data centre…</source>
             <translation>排空其資料中心…</translation>
+        </message>
+        <message>
+            <source>Undrain its host…</source>
+            <translation>取消排空其主機…</translation>
+        </message>
+        <message>
+            <source>Undrain its data centre…</source>
+            <translation>取消排空其資料中心…</translation>
         </message>
     </context>
     <context>

@@ -85,6 +85,7 @@ ServerFacts PlannedTree::foreseen(ServerFacts facts) const
         facts.state = ServerState::Ok;
         facts.errorNumber = 0;
         facts.lagSeconds.reset();
+        facts.downtimed = facts.downtimed && !facts.lostInRecovery; // a rejoin ends the failover's downtime
         facts.lostInRecovery = false;
     }
     return facts;

@@ -48,7 +48,7 @@ Column {
     InspectorPart {
         objectName: "nextStep"
         width: parent.width
-        title: qsTr("What to do")
+        title: advice.hasStep ? qsTr("What to do") : qsTr("Details")
         visible: view.headlined.length > 0 && !advice.isEmpty
         NextStep {
             id: advice
@@ -77,6 +77,7 @@ Column {
                 width: ListView.view.width
                 height: isHeadlined ? 0 : implicitHeight
                 visible: !isHeadlined
+                namesCluster: false
                 readonly property bool isHeadlined: view.headlined.includes(problem?.text)
             }
         }

@@ -13,6 +13,7 @@ QtObject {
         switch (change.verb) {
         case "relocate": return qsTr("%1 becomes a replica of %2").arg(server).arg(other)
         case "relocate-replicas": return qsTr("The replicas of %1 become replicas of %2").arg(server).arg(other)
+        case "rejoin": return qsTr("%1 rejoins as a replica").arg(server)
         case "make-co-master": return qsTr("%1 and its master replicate from each other").arg(server)
         case "graceful-master-takeover-auto": return qsTr("Switchover from %2 to %1").arg(other).arg(server)
         case "force-master-takeover": return qsTr("Force failover from %2 to %1").arg(other).arg(server)

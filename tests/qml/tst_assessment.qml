@@ -65,6 +65,20 @@ Item {
                 click("advice:failover")
                 asks("/api/recover/db-03.shop.example/3306?plan=1&accept-loss=0")
             }
+            function test_adviceToAcknowledgeOpensItsDialog_data() {
+                return [{ tag: "cluster", server: "", code: "recovery-blocked", button: "Unblock the failover…", path: "cluster/alias/shop-main" },
+                        { tag: "instance", server: replica, code: "hook-failed", button: "Acknowledge…", path: "instance/db-07.shop.example/3306" }]
+            }
+            function test_adviceToAcknowledgeOpensItsDialog(row) {
+                serve(master)
+                const name = "ack-" + row.tag + "-recoveries"
+                assess(master, [problem("failed", master, "It is held.", { code: row.code, commands: [{ name: name, server: row.server, options: {}, line: name }] })])
+                shows("headline", row.button)
+                click("advice:" + name)
+                stable("acknowledgeReason").text = "checked"
+                click("acknowledgeSure")
+                asks("/api/ack-recovery/" + row.path + "?comment=checked")
+            }
             function test_aDeadMasterIsSaidOnce() {
                 serve(master)
                 Navigation.select("")

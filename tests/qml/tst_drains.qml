@@ -85,6 +85,17 @@ Item {
                 hasAsked(/undrain\?drained-by=ann&host=db-07/)
                 shows("drainResult", "Back in service")
             }
+            function test_theMenusOfADrainedPlaceOfferItsUndrain_data() {
+                return [{ tag: "host", name: "db-07.shop.example", entry: "drainHost" }, { tag: "data-center", name: "ams", entry: "drainDataCenter" }]
+            }
+            function test_theMenusOfADrainedPlaceOfferItsUndrain(row) {
+                serve(replica)
+                report("safe", null, { kind: row.tag, name: row.name })
+                Navigation.menuAsked()
+                shows("serverMenu:" + row.entry, "Undrain")
+                click("serverMenu:" + row.entry)
+                shows("planSentence", "Undrain")
+            }
             function test_aRefusalIsShown() {
                 serve(replica)
                 Bench.answerTo("plan=1", answer("ERROR", "No such host."))

@@ -17,12 +17,11 @@ BButton {
     readonly property var dialogs: ({
         "end-downtime": ["downtime", qsTr("End downtime")], "end-maintenance": ["maintenance", qsTr("End maintenance")],
         "resume": ["pause", qsTr("Resume failover")], "enable-global-recoveries": ["recoverySwitch", qsTr("Enable failover")],
-        "release-failover-brake": ["brake", qsTr("Release the brake")]
+        "release-failover-brake": ["brake", qsTr("Release the brake")],
+        "ack-cluster-recoveries": ["acknowledge", problem?.code === "recovery-blocked" ? qsTr("Unblock the failover") : qsTr("Acknowledge")],
+        "ack-instance-recoveries": ["acknowledge", qsTr("Acknowledge")]
     })
-    readonly property var pages: ({
-        "resume-job": ["jobs", qsTr("Resume the job")], "ack-cluster-recoveries": ["recoveries", qsTr("Acknowledge")],
-        "ack-instance-recoveries": ["recoveries", qsTr("Acknowledge")], "abort-job": ["jobs", qsTr("Abort the job")]
-    })
+    readonly property var pages: ({ "resume-job": ["jobs", qsTr("Resume the job")], "abort-job": ["jobs", qsTr("Abort the job")] })
 
     function titleOf(name: string): string {
         if (name === "failover")
@@ -33,6 +32,8 @@ BButton {
     }
     /// The button may be destroyed as soon as another cluster is opened.
     function follow(navigation: var, name: string, server: string, value: string, dialog: var, page: var) {
+        if (dialog && dialog[0] === "acknowledge")
+            navigation.recovery = { uid: "", failedKey: server }
         if (server === "")
             navigation.openCluster(cluster)
         else

@@ -15,6 +15,7 @@ Column {
     readonly property var consequences: remaining(problem?.consequences ?? [])
     readonly property var action: remaining([problem?.action])[0] ?? null
     readonly property var commands: remaining(problem?.commands ?? [])
+    readonly property bool hasStep: commands.length > 0 || Boolean(action) || risky.isOffered
     readonly property bool isEmpty: consequences.length + commands.length === 0 && !action && !problem?.price
 
     signal taken

@@ -4,25 +4,32 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// Acknowledges a recovery, which allows the next one of its cluster.
+/// Acknowledges a recovery, which allows the next one of its cluster. Without a uid it acknowledges all recoveries of the failed server,
+/// and without a server all of the open cluster.
 ServerDialog {
     id: dialog
 
+    readonly property string failedKey: Navigation.recovery.failedKey
+
     name: "acknowledge"
-    keys: [Navigation.recovery.failedKey]
-    title: qsTr("Acknowledge the recovery of %1").arg(Navigation.recovery.failedKey)
+    keys: [failedKey]
+    title: failedKey === "" ? qsTr("Acknowledge the recoveries of %1").arg(Session.aliasOf(Navigation.cluster))
+                            : qsTr("Acknowledge the recovery of %1").arg(failedKey)
     first: comment
     asker: MarkRequests { id: marks }
     onBegun: comment.text = ""
 
     BText {
         width: parent.width
-        text: qsTr("This recovery can block the cluster's next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.")
-        color: Theme.color.muted
+        text: qsTr("An unacknowledged recovery can block the next failover for RecoveryPeriodBlockSeconds. If no other blocker is left, a master that is down now is replaced as soon as you acknowledge.")
         wrapMode: Text.Wrap
     }
     LabelledField { id: comment; objectName: "acknowledgeReason"; width: parent.width; label: qsTr("Reason"); onAccepted: dialog.go() }
-    ClusterStatement { width: parent.width; title: qsTr("The cluster now"); cluster: dialog.visible ? Session.clusterOf(Navigation.recovery.failedKey) : "" }
+    ClusterStatement {
+        width: parent.width
+        title: qsTr("The cluster now")
+        cluster: !dialog.visible ? "" : dialog.failedKey === "" ? Navigation.cluster : Session.clusterOf(dialog.failedKey)
+    }
 
     buttons: BButton {
         objectName: "acknowledgeSure"
@@ -33,7 +40,11 @@ ServerDialog {
     }
 
     function go() {
-        if (comment.text.trim() !== "" && !marks.asking)
-            marks.acknowledge(Navigation.recovery.uid, comment.text)
+        if (comment.text.trim() === "" || marks.asking)
+            return
+        if (Navigation.recovery.uid !== "")
+            return marks.acknowledge(Navigation.recovery.uid, comment.text)
+        const subject = failedKey === "" ? ["cluster", "alias", Session.aliasOf(Navigation.cluster)] : ["instance", ...failedKey.split(/:(?=\d+$)/)]
+        marks.request(["ack-recovery", ...subject], { comment: comment.text.trim() })
     }
 }

@@ -49,7 +49,6 @@ InspectorPart {
                     topPadding: Theme.unit
                     bottomPadding: Theme.unit
                     text: Phrases.said(row.check.remedy)
-                    code: true
                     font.pixelSize: Theme.small
                     wrapMode: Text.Wrap
                 }

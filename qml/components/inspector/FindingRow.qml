@@ -21,6 +21,7 @@ Rectangle {
     required property string cluster
     required property var problem
     property bool current: false
+    property bool namesCluster: true
     property var more: [] ///< further texts for its second line
     required property int errorNumber
     required property bool ioStopped
@@ -73,7 +74,7 @@ Rectangle {
         BText { width: parent.width; text: Format.unbroken(row.words); wrapMode: Text.Wrap }
         BText {
             width: parent.width
-            text: [row.title, row.clusterAlias, Format.ago(row.sinceMs), row.code].concat(row.more).filter(part => part !== "").join(" · ")
+            text: [row.title, row.namesCluster ? row.clusterAlias : "", Format.ago(row.sinceMs), row.code].concat(row.more).filter(part => part !== "").join(" · ")
             wrapMode: Text.Wrap
             font.pixelSize: Theme.small
             color: Theme.color.muted

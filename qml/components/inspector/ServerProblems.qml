@@ -27,7 +27,7 @@ Column {
 
             width: part.width
             severity: index === 0 ? Words.severityName(Statements.severityOf(problem?.severity)) : ""
-            isBold: index === 0
+            isBold: index === 0 && text.length <= 160 // a server's error is too long for bold type
             iconName: Words.severityIcon(Statements.severityOf(problem?.severity))
             text: Format.titled(Phrases.verdict(problem))
 

@@ -5,7 +5,7 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// What the change panel shows of a drain or an undrain: the result, or else the consequences and the form; and each cluster's part.
+/// What the change panel shows of a drain or an undrain: the result, or else the consequences; and each cluster's part.
 Column {
     id: details
 
@@ -67,21 +67,12 @@ Column {
                 iconName: modelData.state === "blocked" ? "gate" : !details.change.status ? "topology" : modelData.state === "done" ? "ok" : "recovery"
                 text: qsTr("Cluster %1").arg(modelData.cluster)
 
-                Remark { width: parent.width; text: Format.unbroken(details.linesOf(row.modelData)) }
+                Remark {
+                    width: parent.width
+                    text: Format.unbroken(details.linesOf(row.modelData))
+                    color: row.modelData.state === "blocked" ? Theme.color.text : Theme.color.muted
+                }
             }
-        }
-    }
-    InspectorPart {
-        width: details.width
-        title: qsTr("Reason")
-        visible: details.change.confirmable && details.drains
-        BField {
-            objectName: "drainReason"
-            width: details.width
-            text: details.change.reason
-            placeholderText: qsTr("kernel upgrade")
-            Accessible.name: qsTr("Reason")
-            onTextChanged: details.change.reason = text
         }
     }
 }

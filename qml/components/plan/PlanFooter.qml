@@ -32,6 +32,19 @@ Rectangle {
         anchors { left: parent.left; right: parent.right; top: parent.top; margins: Theme.pad; leftMargin: Theme.wide; rightMargin: Theme.wide }
         spacing: Theme.gap
         RowLayout {
+            visible: footer.change.confirmable && footer.drain?.verb === "drain"
+            spacing: Theme.gap
+            BText { id: reasonLabel; text: qsTr("Reason") }
+            BField {
+                objectName: "drainReason"
+                Layout.fillWidth: true
+                text: footer.drain?.reason ?? ""
+                placeholderText: qsTr("kernel upgrade")
+                Accessible.name: reasonLabel.text
+                onTextChanged: if (footer.drain) footer.drain.reason = text
+            }
+        }
+        RowLayout {
             visible: footer.change.confirmable && footer.drain?.unprotected.length > 0
             spacing: Theme.unit
             BButton {

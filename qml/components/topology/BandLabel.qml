@@ -4,7 +4,7 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// The name of a data centre at the left of its band. Its menu offers a drain.
+/// The name of a data centre at the left of its band. Its menu offers a drain, or its end.
 BButton {
     id: label
 
@@ -33,7 +33,7 @@ BButton {
         id: menu
         BMenuItem {
             objectName: "bandMenu:drain"
-            text: qsTr("Drain this data centre…")
+            text: ServiceState.drainOf("data-center", label.name) ? qsTr("Undrain this data centre…") : qsTr("Drain this data centre…")
             iconName: "power"
             enabled: Session.mayWrite
             onTriggered: label.drainRequested()

@@ -12,7 +12,8 @@ QtObject {
     readonly property FontMetrics ruler: FontMetrics { font { family: Theme.sans; pixelSize: Theme.small } }
     /// The marks that a label of the service already says.
     readonly property var saidBy: ({ "is-errant": "errant", "is-read-only": "readOnly", "is-writable-replica": "writable",
-                                     "is-writable-old-master": "writable", "is-one-of-two": "role", "is-detached": "lost" })
+                                     "is-writable-old-master": "writable", "is-one-of-two": "role", "is-detached": "lost",
+                                     "is-unable-to-rejoin": "lost" })
 
     function isTop(server) { return Words.isTopRole(server.role) }
     function isGone(server) { return server.state === ServerState.Unreachable || server.state === ServerState.Hanging }

@@ -38,14 +38,14 @@ BMenu {
     }
     BMenuItem {
         objectName: "serverMenu:drainHost"
-        text: qsTr("Drain its host…")
+        text: ServiceState.drainOf("host", menu.commands.server.host) ? qsTr("Undrain its host…") : qsTr("Drain its host…")
         iconName: "power"
         enabled: menu.commands.isPossible({ single: true })
         onTriggered: menu.commands.canvas.drainRequested("host", menu.commands.server.host)
     }
     BMenuItem {
         objectName: "serverMenu:drainDataCenter"
-        text: qsTr("Drain its data centre…")
+        text: ServiceState.drainOf("data-center", menu.commands.server.dataCenter) ? qsTr("Undrain its data centre…") : qsTr("Drain its data centre…")
         iconName: "power"
         enabled: menu.commands.isPossible({ single: true }) && menu.commands.server.dataCenter !== ""
         onTriggered: menu.commands.canvas.drainRequested("data-center", menu.commands.server.dataCenter)
