@@ -16,7 +16,7 @@ import unittest
 from system import core, stage
 from system.__main__ import conclude, run, sentence
 
-from . import OPTIONS, desktop, plannedwork, statement, window
+from . import OPTIONS, desktop, plannedwork, statement, states, window
 
 CANNOT_BE_HAD = 69
 
@@ -39,8 +39,9 @@ def main() -> int:
     stage.OPTIONS.flavor, stage.OPTIONS.baton = "mariadb", options.baton
     OPTIONS.console = options.console or str(pathlib.Path(options.baton).absolute().with_name("console-driver"))
     OPTIONS.keep = options.keep
-    tests = [test for module in (window, desktop, plannedwork, statement) for group in unittest.defaultTestLoader.loadTestsFromModule(module)
-             for test in group if not options.names or any(word in sentence(test) or word in test.id() for word in options.names)]
+    tests = [test for module in (window, desktop, plannedwork, statement, states)
+             for group in unittest.defaultTestLoader.loadTestsFromModule(module) for test in group
+             if not options.names or any(word in sentence(test) or word in test.id() for word in options.names)]
     return conclude(run(core.chosen(tests, core.IN_THE_CONSOLE) if options.core else tests, 2))
 
 

@@ -16,10 +16,6 @@ class PlannedWork(window.OnScreen):
         self.show().wait(lambda seen: seen["clusters"], 30, "the list of clusters")
         self.console.tell(f"open {self.sb.master.address}")
 
-    def press(self, name: str) -> None:
-        self.appears(name)
-        self.console.tell(f"press {name}")
-
     def fill_in(self, **fields: str) -> None:
         for name, text in fields.items():
             self.appears(name)

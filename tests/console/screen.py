@@ -9,8 +9,16 @@ import queue
 import subprocess
 import threading
 import time
+from collections.abc import Sequence
 
-from sandbox import TooLate
+from sandbox import TooLate, process
+
+Point = tuple[int, int]
+
+
+def way(begin: Point, end: Point, steps: int) -> list[Point]:
+    """Points at equal distances on a straight line, the last of them `end`."""
+    return [(begin[0] + (end[0] - begin[0]) * step // steps, begin[1] + (end[1] - begin[1]) * step // steps) for step in range(1, steps + 1)]
 
 
 class ScreenError(Exception):
@@ -20,7 +28,7 @@ class ScreenError(Exception):
 class Screen:
     """Xvfb on a display number of its own choice."""
 
-    def __init__(self, folder: pathlib.Path, size: str = "1600x1000x24") -> None:
+    def __init__(self, folder: pathlib.Path, size: str = "2800x1600x24") -> None:
         reading, writing = os.pipe()
         with open(folder / "xvfb.log", "ab") as log:
             self._process = subprocess.Popen(
@@ -56,14 +64,16 @@ class Screen:
 class Console:
     """A running console-driver with `--trace`. `seen` is what the newest line says is on the screen."""
 
-    def __init__(self, binary: str, screen: Screen, folder: pathlib.Path, arguments: list[str], **environment) -> None:
+    def __init__(self, binary: str, screen: Screen, folder: pathlib.Path, arguments: list[str], launcher: Sequence[str] = (),
+                 **environment) -> None:
+        """`launcher`: the command that runs it in a network namespace."""
         self.folder = folder
         self.seen: dict = {}
         self._lines: queue.Queue = queue.Queue()
         mine = screen.environment(folder)
         folder.chmod(0o700)
         self._log = open(folder / "console.log", "ab")
-        self._process = subprocess.Popen([binary, "--trace", *arguments], env=os.environ | mine | environment, text=True,
+        self._process = subprocess.Popen([*launcher, binary, "--trace", *arguments], env=os.environ | mine | environment, text=True,
                                          stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=self._log)
         threading.Thread(target=self._read, daemon=True).start()
 
@@ -101,17 +111,52 @@ class Console:
         self._process.stdin.write(command + "\n")
         self._process.stdin.flush()
 
-    def shot(self, name: str, seconds: float = 20) -> bytes:
-        """A picture of the window as it is, kept as NAME.png in the folder; returns the file's bytes."""
-        path = self.folder / f"{name}.png"
-        self.tell(f"shot {path}")
-        deadline = time.monotonic() + seconds
+    def ask(self, command: str, member: str) -> dict:
+        """Returns the response to a command: the next line that has this member."""
+        self.tell(command)
+        deadline = time.monotonic() + 30
         while True:
-            _, line = self._next(deadline, f"the picture {name}")
-            if line.get("shot") == str(path):
-                if not line["saved"]:
-                    raise ScreenError(f"{path} could not be written")
-                return path.read_bytes()
+            _, line = self._next(deadline, command)
+            if member in line:
+                return line
+
+    def save(self, path: pathlib.Path) -> bytes:
+        """Saves a picture of the window as it is, and returns the file's bytes."""
+        if not self.ask(f"shot {path}", "shot")["saved"]:
+            raise ScreenError(f"{path} could not be written")
+        return path.read_bytes()
+
+    def shot(self, name: str) -> bytes:
+        return self.save(self.folder / f"{name}.png")
+
+    def resize(self, width: int, height: int) -> None:
+        self.tell(f"size {width} {height}")
+        self.wait(lambda seen: seen["width"] == width, 30, f"the window is {width} wide")
+
+    def place_of(self, name: str) -> Point:
+        """The centre of an item in the window."""
+        if not (place := self.ask(f"where {name}", "where")["place"]):
+            raise ScreenError(f"there is no {name} on the screen")
+        return round(place[0]), round(place[1])
+
+    def places(self) -> list[list[float]]:
+        """Where the servers are in a frame that is drawn now."""
+        self.save(self.folder / "frame.bmp")
+        return [self.ask(f"where server:{key}", "where")["place"] for key in self.seen["servers"]]
+
+    def await_rest(self) -> None:
+        """Waits until no server glides."""
+        process.wait_until(lambda: self.places() == self.places(), 30, "the drawing keeps moving")
+
+    def mouse(self, action: str, place: Point) -> None:
+        self.tell(f"mouse {action} {place[0]} {place[1]}")
+
+    def drag(self, server: str, onto: str) -> None:
+        begin, end = self.place_of(f"server:{server}"), self.place_of(f"server:{onto}")
+        self.mouse("down", begin)
+        for place in way(begin, end, 10):
+            self.mouse("move", place)
+        self.mouse("up", end)
 
     def close(self) -> None:
         if self._process.poll() is None:

@@ -44,7 +44,8 @@ class OnScreen(Scenario):
 
     def show(self, *arguments: str, **environment) -> Console:
         address = self.baton.settings["ListenAddress"]
-        self.console = Console(OPTIONS.console, self.screen, self.folder, ["--connect", address, *arguments], **environment)
+        self.console = Console(OPTIONS.console, self.screen, self.folder, ["--connect", address, *arguments],
+                               self.sb.argv_in("ctl", []), **environment)
         self.addCleanup(self.console.close)
         return self.console
 
@@ -53,11 +54,19 @@ class OnScreen(Scenario):
         self.console.tell(f"watch {name}")
         self.console.wait(lambda seen: name in seen["watched"], seconds, f"{name} is on the screen")
 
-    def confirm(self) -> None:
+    def press(self, *names: str) -> None:
+        for name in names:
+            self.appears(name)
+            self.console.tell(f"press {name}")
+
+    def start_change(self) -> None:
         self.console.wait(lambda seen: seen["plan"].get("state") == PLAN_READY, 20, "the plan")
         if name := self.console.seen["plan"]["nameToType"]:
             self.console.tell(f"type clusterName {name}")
         self.console.tell("press confirmPlan")
+
+    def confirm(self) -> None:
+        self.start_change()
         self.console.wait(lambda seen: seen["plan"].get("state") == PLAN_DONE, 60, "the change has ended")
         self.console.tell("press closePlan")
 
@@ -167,13 +176,6 @@ class Window(OnScreen):
         self.console.tell("watch advice:rejoin")
         self.console.wait(lambda seen: "advice:rejoin" in seen["watched"] and seen["servers"][address]["state"] == OK, 60, "it can rejoin")
 
-    def await_rest(self) -> None:
-        """Waits until no server glides: two pictures in a row find them at the same places."""
-        def places() -> dict[str, tuple[float, float]]:
-            self.console.shot("rest")
-            return {key: (server["x"], server["y"]) for key, server in self.console.seen["servers"].items()}
-        self.wait(lambda: places() == places(), 20, "the drawing stands still")
-
     def test_the_morning_after_a_failover(self):
         """The old master comes back and follows by a button; the audit and the time travel tell what happened."""
         self.baton.restart(ReplicationCredentialsQuery=f"SELECT '{REPLICATION_USER}', '{REPLICATION_PASSWORD}'")
@@ -220,8 +222,10 @@ class Window(OnScreen):
         self.sb.fault("n1", "start")
         self.await_return(old.address)
         console.wait(lambda seen: seen["servers"][successor.address]["role"] == MASTER, 20, "the successor is drawn as the master")
-        self.await_rest()
-        console.tell(f"drag {old.address} {successor.address}")
+        console.await_rest()
+        console.drag(old.address, successor.address)
+        console.tell("watch cardState:")
+        console.wait(lambda seen: seen["watched"][f"cardState:{old.address}"] == "gets a new source", 20, "the preview, without its downtime")
         self.confirm()
         self.wait(lambda: servers.one_master(self.sb.nodes) is successor, 20, "the old master follows its successor")
 
@@ -280,7 +284,7 @@ class Window(OnScreen):
             self.wait(lambda: servers.follows(moved, new_master), 10, f"{moved.name} follows {new_master.name}")
 
         before = master
-        console.tell(f"drag {moved.address} {below.address}")
+        console.drag(moved.address, below.address)
         confirm(below)
         console.wait(lambda seen: seen["servers"][moved.address]["x"] > seen["servers"][below.address]["x"], 20,
                      "the drawing shows it below its new master")
@@ -298,7 +302,7 @@ class Window(OnScreen):
         self.baton.wait_discovered("n1", self.nodes)
         console = self.open()
         master, successor = self.sb.node("n1"), self.sb.node("n2")
-        console.tell(f"drag {successor.address} {master.address}")
+        console.drag(successor.address, master.address)
         console.wait(lambda seen: seen["plan"].get("state") == PLAN_READY, 20, "the plan")
         console.shot("switch")
         self.assertTrue(servers.writeable(master), "nothing happens before it is confirmed")
@@ -460,7 +464,7 @@ class AtAFollower(OnScreen, Grouped):
         console.wait(lambda seen: seen["atLeader"] and seen["verdict"] == "All healthy", 30, "it has found the leader")
         console.tell(f"open {self.sb.master.address}")
         console.wait(lambda seen: len(seen["servers"]) == self.nodes, 30, "the drawing")
-        console.tell(f"drag {candidate.address} {self.sb.master.address}")
+        console.drag(candidate.address, self.sb.master.address)
         console.wait(lambda seen: seen["plan"].get("state") == PLAN_READY, 20, "the plan")
         with admin.connect(candidate.socket) as blocker:  # keeps the candidate from catching up
             blocker.cursor().execute("FLUSH TABLES WITH READ LOCK")

@@ -4,12 +4,12 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// No text of the headline, the figures and the panels overlaps another, is cut off, or wraps inside a word.
+/// No text of the headline, the figures, the cards and the panels overlaps another, is cut off, or wraps inside a word.
 Item {
     width: 10
     height: 10
 
-    TextMetrics { id: ruler }
+    TextCheck { id: check; window: win }
     Component { id: sample; BText { wrapMode: Text.Wrap } }
 
     Main {
@@ -71,46 +71,13 @@ Item {
                 "drain of a data centre": () => plan(bench => bench.commands.drain("data-center", "ams"))
             })
 
-            /// Where the letters are, in the window.
-            function inkOf(text) {
-                const top = text.verticalAlignment === Text.AlignVCenter ? (text.height - text.contentHeight) / 2 : 0
-                return text.mapToItem(null, text.leftPadding, top, Math.min(text.contentWidth, text.width), text.contentHeight)
-            }
-            function overlap(a, b) { return Math.min(a.right, b.right) - Math.max(a.left, b.left) > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 2 }
-            function scrollerOf(item) { return !item || item instanceof Flickable ? item : scrollerOf(item.parent) }
-            /// A line may end at a space, after a hyphen or a slash, and between Chinese characters. The longer texts end in a run of `~`.
-            function brokenWord(text) {
-                ruler.font = text.font
-                return text.text.replace(/[-\/](?!\u2060)/g, "$& ").split(/[\s~\u200b\u3000-\u9fff\uff00-\uffef]+/).find(word => {
-                    ruler.text = word
-                    return text.lineCount > 1 && (text.wrapMode === Text.WrapAnywhere || ruler.advanceWidth > text.width - text.leftPadding + 1)
-                })
-            }
-            function faultsIn(area) {
-                const texts = [], faults = []
-                collect(area, item => item instanceof Text && item.text !== "", texts)
-                const bounds = area.mapToItem(null, 0, 0, area.width, area.height)
-                const inks = texts.map(inkOf)
-                texts.forEach((text, at) => {
-                    const ink = inks[at]
-                    if (text.truncated || text.contentWidth > text.width + 1 || ink.left < bounds.left - 1 || ink.right > bounds.right + 1
-                            || (!scrollerOf(text) && (ink.top < bounds.top - 1 || ink.bottom > bounds.bottom + 1)))
-                        faults.push("cut off: " + text.text)
-                    if (brokenWord(text) !== undefined)
-                        faults.push("wraps inside a word: " + text.text)
-                    if (texts.slice(0, at).some((other, index) => overlap(ink, inks[index]) && scrollerOf(other) === scrollerOf(text)))
-                        faults.push("overlaps: " + text.text)
-                })
-                return faults
-            }
-
             function test_eachKindOfFaultIsFound() {
                 const area = createTemporaryObject(sample, win.contentItem, { width: 300, height: 300 })
                 sample.createObject(area, { width: 40, text: "Replication" })
                 sample.createObject(area, { y: 100, width: 40, text: "one two three", wrapMode: Text.NoWrap })
                 sample.createObject(area, { y: 200, text: "below" })
                 sample.createObject(area, { y: 205, text: "above" })
-                compare(faultsIn(area), ["wraps inside a word: Replication", "cut off: one two three", "overlaps: above"])
+                compare(check.faultsIn(area), ["wraps inside a word: Replication", "cut off: one two three", "overlaps: above"])
             }
 
             function test_texts_data() { return Object.keys(scenes).map(name => ({ tag: name })) }
@@ -123,8 +90,7 @@ Item {
                     else
                         Languages.current = language
                     stable("headline")
-                    for (const area of [find("headline"), find("figures"), find("planSheet") ?? find("inspector")].filter(item => item))
-                        faults.push(...faultsIn(area).map(fault => language + ", " + area.objectName + ", " + fault))
+                    faults.push(...check.faults().map(fault => language + ", " + fault))
                 }
                 Bench.speakPseudo(false)
                 compare(faults.join("\n"), "")

@@ -3,8 +3,7 @@
 """The states in which an operator meets a cluster: the page says what is true, and all of it can be read."""
 
 from selenium.webdriver.common.keys import Keys
-from system import servers
-from system.failover import policies
+from system import servers, situations
 
 from . import overview
 from .browser import LAYOUT_FAULTS
@@ -12,9 +11,9 @@ from .browser import LAYOUT_FAULTS
 PROMISES = {"zh-CN": ("可以安全关闭", "下一个接替", "已排空"), "en": ("safe to switch off", "takes over", "drained")}
 
 
-class States(overview.OnLaptop, policies.Managed):
+class States(overview.OnLaptop, situations.Shop):
     def configured(self):
-        return super().configured() | self.settings | {"RejoinOldMaster": False, "RollingRestartDrainSeconds": 1}
+        return super().configured() | self.settings
 
     def setUp(self):
         super().setUp()
@@ -80,7 +79,7 @@ class States(overview.OnLaptop, policies.Managed):
 
     def test_a_drain_gives_up_the_protection_only_if_the_user_accepts_that(self):
         page = self.page
-        self.baton.restart(RollingRestartDrainSeconds=3600)
+        self.keep_drains_running()
         self.sb.fault("n3", "kill9")
         self.await_set("n1", "n2")
         self.choose("n2", "Drain")
@@ -102,18 +101,12 @@ class States(overview.OnLaptop, policies.Managed):
         page.see("dialog .result", "The drain has ended")
 
     def test_a_master_alone_is_replaced_only_by_hand_and_returns_as_a_second_master(self):
-        self.ends_otherwise = "the old master has errant transactions"
         page, old = self.page, self.sb.master
-        for name in ("n2", "n3"):
-            self.sb.fault(name, "kill9")
-        self.await_phase("n1", "alone")
+        self.leave_master_alone()
         page.see(".figures", "Commits alone")
         self.see_card("n1", "commits alone")
         self.screenshots("alone")
-        old.sql("CREATE DATABASE only_here")
-        for name, fault in (("n1", "kill9"), ("n2", "start"), ("n3", "start")):
-            self.sb.fault(name, fault)
-        self.await_refusal("commits alone")
+        self.lose_lone_master()
         page.see(".figures", "Failing", "No automatic failover")
         page.see("aside", "Fail over and accept the loss")
         self.screenshots("refused")
@@ -128,8 +121,7 @@ class States(overview.OnLaptop, policies.Managed):
         self.see_card("n1", "needs a rebuild")
         self.screenshots("errant")
 
-        self.baton.api("disable-global-recoveries")
-        old.sql("SET GLOBAL read_only = 0")
+        self.make_old_master_writable()
         page.see(".figures", "On two masters")
         self.screenshots("split-brain")
         page.press("Make read-only")

@@ -5,11 +5,13 @@
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QQmlComponent>
 #include <QQmlEngine>
 #include <QQmlExpression>
 #include <QQuickItem>
 #include <QQuickWindow>
 #include <cstdio>
+#include <memory>
 #include <unistd.h>
 
 namespace baton {
@@ -84,6 +86,7 @@ QJsonObject Trace::drawn() const
     collect(*m_window.contentItem(), seen);
     return {
         {QStringLiteral("dark"), m_theme.property("dark").toBool()},
+        {QStringLiteral("width"), m_window.contentItem()->width()},
         {QStringLiteral("session"), m_console.session.state()},
         {QStringLiteral("page"), m_navigation.property("page").toString()},
         {QStringLiteral("cluster"), m_navigation.property("cluster").toString()},
@@ -161,27 +164,45 @@ void Trace::touch(const QString &command, const QString &name, const QString &te
             item, item->metaObject()->indexOfSignal("triggered()") < 0 ? "clicked" : "triggered");
 }
 
-/// Like a person's hand: presses the mouse on one server, moves it, and releases it on another.
-void Trace::drag(const QString &from, const QString &onto)
+/// Prints where the centre of an item is in the window.
+void Trace::locate(const QString &name)
 {
-    const QQuickItem *taken = named(*m_window.contentItem(), QStringLiteral("server:") + from);
-    const QQuickItem *below = named(*m_window.contentItem(), QStringLiteral("server:") + onto);
-    if (!taken || !below)
-        return print({{QStringLiteral("error"), QStringLiteral("one of the servers is not on the screen")}});
-    const QPointF begin = taken->mapToScene(taken->boundingRect().center());
-    const QPointF way = below->mapToScene(below->boundingRect().center()) - begin;
-    const auto send = [this](QEvent::Type type, const QPointF &at, Qt::MouseButton button, Qt::MouseButtons held) {
-        QMouseEvent event(type, at, m_window.mapToGlobal(at), button, held, Qt::NoModifier);
-        QCoreApplication::sendEvent(&m_window, &event);
-    };
-    send(QEvent::MouseButtonPress, begin, Qt::LeftButton, Qt::LeftButton);
-    for (int step = 1; step <= 10; ++step)
-        send(QEvent::MouseMove, begin + way * step / 10, Qt::NoButton, Qt::LeftButton);
-    send(QEvent::MouseButtonRelease, begin + way, Qt::LeftButton, Qt::NoButton);
+    QJsonArray place;
+    if (const QQuickItem *item = named(*m_window.contentItem(), name)) {
+        const QPointF centre = item->mapToScene(item->boundingRect().center());
+        place = {centre.x(), centre.y()};
+    }
+    print({{QStringLiteral("where"), name}, {QStringLiteral("place"), place}});
+}
+
+/// `action` is `down`, `move` or `up`.
+void Trace::mouse(const QString &action, const QPointF &at)
+{
+    const bool moves = action == u"move";
+    if (!moves)
+        m_held = action == u"down" ? Qt::LeftButton : Qt::NoButton;
+    const QEvent::Type change = m_held == Qt::NoButton ? QEvent::MouseButtonRelease : QEvent::MouseButtonPress;
+    QMouseEvent event(moves ? QEvent::MouseMove : change, at, m_window.mapToGlobal(at),
+                      moves ? Qt::NoButton : Qt::LeftButton, m_held, Qt::NoModifier);
+    QCoreApplication::sendEvent(&m_window, &event);
+}
+
+/// Prints the texts that cannot be read.
+void Trace::checkTexts()
+{
+    QQmlComponent component(qmlEngine(&m_window), QUrl(QStringLiteral("qrc:/TextCheck.qml")));
+    const std::unique_ptr<QObject> check(
+        component.createWithInitialProperties({{QStringLiteral("window"), QVariant::fromValue(&m_window)}}));
+    QVariant faults;
+    if (!check || !QMetaObject::invokeMethod(check.get(), "faults", Q_RETURN_ARG(QVariant, faults))
+        || !faults.isValid())
+        faults = QStringList{QStringLiteral("the check did not run: ") + component.errorString()};
+    print({{QStringLiteral("faults"), QJsonArray::fromStringList(faults.toStringList())}});
 }
 
 void Trace::obey(const QString &command, const QString &argument)
 {
+    const auto number = [&argument](int at) { return argument.section(u' ', at, at).toInt(); };
     if (command == u"page") {
         m_navigation.setProperty("page", argument);
     } else if (command == u"theme") {
@@ -194,8 +215,16 @@ void Trace::obey(const QString &command, const QString &argument)
                                   Q_ARG(QVariant, argument.split(u' ', Qt::SkipEmptyParts)));
     } else if (command == u"type" || command == u"press") {
         touch(command, argument.section(u' ', 0, 0), argument.section(u' ', 1));
-    } else if (command == u"drag") {
-        drag(argument.section(u' ', 0, 0), argument.section(u' ', 1));
+    } else if (command == u"where") {
+        locate(argument);
+    } else if (command == u"mouse") {
+        mouse(argument.section(u' ', 0, 0), QPointF(number(1), number(2)));
+    } else if (command == u"size") {
+        m_window.setGeometry(0, 0, number(0), number(1));
+    } else if (command == u"glide") {
+        m_theme.setProperty("move", number(0));
+    } else if (command == u"check") {
+        checkTexts();
     } else if (command == u"watch") {
         m_watched << argument;
         m_window.update();

@@ -15,7 +15,8 @@ namespace baton {
 /// Lets tests see and steer the console (`--trace`): after every frame that differs from the one before, one JSON line
 /// on standard output says what is on the screen, read from the drawn items, not from the models.
 /// Lines on standard input are commands: `page NAME`, `open CLUSTER`, `select KEY`, `theme NAME`, `language CODE`,
-/// `type ITEM TEXT`, `press ITEM`, `drag SERVER SERVER`, `watch PREFIX`, `shot FILE` (answered by a line with `shot`), `quit`.
+/// `type ITEM TEXT`, `press ITEM`, `mouse down|move|up X Y`, `size WIDTH HEIGHT`, `glide MILLISECONDS`, `watch PREFIX`, `quit`.
+/// `shot FILE`, `where ITEM` and `check` each get a line in response, with the member `shot`, `where` or `faults`.
 class Trace final : public QObject
 {
     Q_OBJECT
@@ -40,7 +41,9 @@ private:
     };
     void collect(const QQuickItem &item, Seen &seen) const;
     void touch(const QString &command, const QString &name, const QString &text);
-    void drag(const QString &from, const QString &onto);
+    void locate(const QString &name);
+    void mouse(const QString &action, const QPointF &at);
+    void checkTexts();
     void readCommands();
     void obey(const QString &command, const QString &argument);
     void print(const QJsonObject &line);
@@ -51,6 +54,7 @@ private:
     QSocketNotifier m_input;
     QByteArray m_unread, m_last;
     QStringList m_watched;
+    Qt::MouseButton m_held = Qt::NoButton;
 };
 
 } // namespace baton
