@@ -12,6 +12,7 @@ packages_console="qt6-declarative-dev qt6-declarative-dev-tools qt6-tools-dev qt
   qml6-module-qtquick-controls qml6-module-qtquick-layouts qml6-module-qtquick-shapes qml6-module-qtquick-templates
   qml6-module-qtquick-window qml6-module-qttest qt6-qpa-plugins fonts-dejavu-core libgl1-mesa-dri"
 packages_screen="xvfb xauth fonts-noto-cjk"
+packages_animation="python3-pil"
 packages_desktop="dbus-daemon dbus-bin gnome-keyring dunst"
 packages_demo="mariadb-server python3 python3-pymysql python3-cryptography python3-jsonschema iproute2 curl jq sqlite3 apache2-utils"
 packages_pointing="bind9 bind9-dnsutils iputils-arping"
@@ -36,6 +37,7 @@ why_of() {
     build) echo "to build Baton" ;;
     console) echo "to build and show the console" ;;
     screen) echo "to draw the console without a screen" ;;
+    animation) echo "to encode the animation of the README" ;;
     desktop) echo "to try the console with a keyring and with notifications" ;;
     demo) echo "to start real servers and talk to them" ;;
     pointing) echo "to try the hooks that move an address or a name in DNS" ;;
