@@ -3227,6 +3227,21 @@
         </message>
     </context>
     <context>
+        <name>PriceConsent</name>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>Type %1 to confirm.</source>
+            <translation>输入 %1 以确认。</translation>
+        </message>
+        <message>
+            <source>Type the name of one of these clusters to confirm.</source>
+            <translation>输入其中一个集群的名称以确认。</translation>
+        </message>
+    </context>
+    <context>
         <name>ProblemsButton</name>
         <message numerus="yes">
             <source>%n problem(s)</source>

@@ -3227,6 +3227,21 @@
         </message>
     </context>
     <context>
+        <name>PriceConsent</name>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
+        </message>
+        <message>
+            <source>Type %1 to confirm.</source>
+            <translation>輸入 %1 以確認。</translation>
+        </message>
+        <message>
+            <source>Type the name of one of these clusters to confirm.</source>
+            <translation>輸入其中一個叢集的名稱以確認。</translation>
+        </message>
+    </context>
+    <context>
         <name>ProblemsButton</name>
         <message numerus="yes">
             <source>%n problem(s)</source>

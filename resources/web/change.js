@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One change, from its preview to its result. It knows nothing of the document.
 import { ServiceError } from './api.js';
+import { pricesOf } from './fleet.js';
 import { address, clusterTitle } from './health.js';
 import { t } from './i18n.js';
 import { actionPath, operationOf } from './operations.js';
@@ -17,6 +18,9 @@ const newRequestId = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 
 /** @param {Action} action @param {Destination} destination @returns {Action} */
 export const moveTo = (action, { operation: [kind, ...target] }) => ({ kind, target, subject: action.subject, cluster: action.cluster });
+
+/** @param {{name: string}[]} prices */
+export const namePrompt = prices => (prices.length > 1 ? t('Type the name of one of these clusters to confirm.') : t('Type %1 to confirm.', prices[0].name));
 
 /** @param {Action} action @param {string} query */
 function requestOf(action, query) {
@@ -140,13 +144,15 @@ export class Change {
 
   /**
    * Does nothing unless the change waits for it, so a second click is harmless.
-   * @param {Record<string, string>} values those of the form
+   * @param {Record<string, string>} values those of the form @param {ClusterState[]} [states]
    */
-  async confirm(values) {
+  async confirm({ name: typed = '', ...values }, states = []) {
     if (this.isBusy || !['form', 'ready', 'unknown'].includes(this.phase)) return;
+    const prices = this.phase === 'form' ? pricesOf(this.action, states) : [];
+    if (prices.length && !prices.some(one => one.name === typed.trim())) return this.enter('form', namePrompt(prices));
     if (this.phase === 'ready') {
       if (this.unprotected.length && !values.unprotected) return this.enter('ready', t('Tick the box to accept that.'));
-      if (this.nameToType && values.name?.trim() !== this.nameToType) return this.enter('ready', t('Type %1 to confirm.', this.nameToType));
+      if (this.nameToType && typed.trim() !== this.nameToType) return this.enter('ready', t('Type %1 to confirm.', this.nameToType));
       this.terms = (this.operation.fields ?? []).map(({ name }) => `&${name}=${encodeURIComponent(values[name] ?? '')}`).join('')
         + (values.unprotected ? '&allow-unprotected=1' : '');
     }

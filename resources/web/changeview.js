@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Markup of the dialog, in each phase of a change.
-import { moveTo } from './change.js';
+import { moveTo, namePrompt } from './change.js';
 import { h } from './dom.js';
 import { drainActions, drainPreview, drainProgress, drainVerdict, undrainPreview } from './drains.js';
-import { affectedBy } from './fleet.js';
+import { affectedBy, pricesOf } from './fleet.js';
 import { address, clusterTitle, successVerdict, verdict } from './health.js';
 import { serviceText, t, wordingText } from './i18n.js';
 import { jobPreview, jobProgress, jobVerdict } from './jobs.js';
@@ -96,15 +96,18 @@ function resultOf(change, isCurrent) {
 export function changeView(change, user, mayAct, states = []) {
   const { phase, operation, isBusy, nameToType, undo, preview, work } = change;
   const awaitsConfirmation = phase === 'form' || phase === 'ready';
+  const prices = phase === 'form' ? pricesOf(change.action, states) : [];
   return h('form', [
     h('div.title', [h('h2', operation.title, { tabindex: '-1' }), h('span.muted', change.action.subject)]),
     phase === 'ready' && preview && dangerView(preview),
+    phase === 'form' && h('div', prices.length > 0 && h('div.headline.critical', h('div', prices.map(one => h('p', `${one.name}: ${wordingText(one.price)}`))))),
     h('div.body', bodyOf(change, user, states)),
+    phase === 'form' && h('div', prices.length > 0 && fieldView({ name: 'name', label: namePrompt(prices) }, user)),
     phase === 'ready' && h('div', termsOf(change, user)),
     h('div', [resultOf(change, mayAct), awaitsConfirmation && !mayAct && notice('critical', t('The data are stale, so nothing can be changed.'))], { role: 'alert' }),
     h('div.row', [
       h('button', awaitsConfirmation ? t('Cancel') : t('Close'), { type: 'reset' }),
-      awaitsConfirmation && h(nameToType ? 'button.primary.danger' : 'button.primary', operation.title, { 'aria-disabled': String(isBusy || !mayAct) }),
+      awaitsConfirmation && h(nameToType || prices.length ? 'button.primary.danger' : 'button.primary', operation.title, { 'aria-disabled': String(isBusy || !mayAct) }),
       phase === 'unknown' && h('button.primary', t('Repeat the request')),
       phase === 'done' && undo && choice(undo, t('Undo')),
       ...work && 'clusters' in work && work.state === 'blocked' ? drainActions(work).map(one => choice(one, operationOf(one.kind).title)) : [],

@@ -48,7 +48,7 @@ export class Dialog {
     event.preventDefault();
     if (!this.mayAct && change.phase !== 'unknown') return;
     const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
-    await change.confirm(Object.fromEntries([...form].map(([name, value]) => [name, String(value)])));
+    await change.confirm(Object.fromEntries([...form].map(([name, value]) => [name, String(value)])), this.states);
     this.onSent();
   }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Joins the API's lists into one state for each cluster.
 import { clusterTitle, compareNames, stateVerdict, worstFirst } from './health.js';
+import { operationOf } from './operations.js';
 
 /**
  * The API gives a replaced master a cluster of its own. The page shows it with the cluster that it has left.
@@ -47,4 +48,18 @@ export function affectedBy({ kind, cluster, target }, states) {
   if (kind === 'release-failover-brake' && target[0] !== '*') return states.filter(state => clusterTitle(state.cluster) === target[0]);
   if (!['release-failover-brake', 'enable-global-recoveries'].includes(kind)) return [];
   return states.filter(state => state.state === 'failed');
+}
+
+/**
+ * What the service says it costs if this action lifts a blocker. Of replicas that are all in a downtime it names one, but any of them lifts that.
+ * @param {Action} action @param {ClusterState[]} states @returns {{name: string, price: Wording}[]}
+ */
+export function pricesOf(action, states) {
+  const name = operationOf(action.kind).lifts ?? action.kind;
+  /** @param {Problem} problem */
+  const isLifted = ({ riskyCommand: risky, servers }) => risky?.name === name && (risky.server !== servers[0] || risky.server === action.subject);
+  return affectedBy(action, states).flatMap(({ cluster, problems }) => {
+    const price = problems.find(isLifted)?.price;
+    return price ? { name: clusterTitle(cluster), price } : [];
+  });
 }

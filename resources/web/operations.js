@@ -30,6 +30,7 @@ const toThisServer = endpoint => ({ cluster, target }) => path(endpoint, cluster
 /** @param {string} scope @returns {Operation} */
 const acknowledging = scope => ({
   title: t('Acknowledge'),
+  lifts: 'ack-cluster-recoveries',
   note: t('If this recovery blocks the next automatic failover, that block ends.'),
   fields: [{ name: 'comment', label: t('Comment') }],
   path: ({ target }, values) => path(`ack-recovery/${scope}`, ...target) + query(values),
@@ -118,7 +119,9 @@ const OPERATIONS = {
     fields: [reason(), owner(), duration(['0', t('Until it is resumed')])],
     path: ({ kind, target }, values) => path(kind, ...target) + query({ ...values, duration: values.duration.replace(/^0$/, '') }),
   }),
-  'resume-failover': () => ({ title: t('Resume failover'), note: `${endsBlocker()} ${t('A drain that waits goes on, and can start a switchover at once.')}` }),
+  'resume-failover': () => ({
+    title: t('Resume failover'), lifts: 'resume', note: `${endsBlocker()} ${t('A drain that waits goes on, and can start a switchover at once.')}`,
+  }),
   'disable-global-recoveries': () => ({ title: t('Disable all recoveries'), note: t('Baton then replaces no dead master in any cluster.') }),
   'enable-global-recoveries': () => ({ title: t('Enable recoveries'), note: endsBlocker() }),
   'release-failover-brake': () => ({ title: t('Release the brake'), note: endsBlocker() }),

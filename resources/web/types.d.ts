@@ -100,6 +100,8 @@ interface Field { name: string; label: string; value?: string; options?: [string
 interface Operation {
   title: string; note?: string; fields?: Field[]; path?: (action: Action, values: Record<string, string>) => string;
   preview?: 'plan' | 'job' | 'drain' | 'undrain'; isDangerous?: boolean; opposite?: string;
+  /** The service's name for the command by which it lifts a blocker, where that is not its kind. */
+  lifts?: string;
   /** The user picks one of the service's destinations, which are asked for with this query. */
   destinations?: string;
 }

@@ -227,7 +227,9 @@ class Brake(Operating):
         self.assertFalse(servers.writeable(other.node("n2")))
         self.page.press(f"Release {other.master.address}")
         self.page.see("dialog .body", other.master.address, "Baton does not act", "brake")
+        self.page.see("dialog .headline", "can lose")
         self.page.screenshot("brake-dialog")
+        self.page.type(other.master.address)
         self.confirm("Release the brake")
         self.page.wait(lambda: servers.writeable(other.node("n2")), "the cluster is not recovered")
 

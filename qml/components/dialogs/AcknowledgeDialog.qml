@@ -10,11 +10,14 @@ ServerDialog {
     id: dialog
 
     readonly property string failedKey: Navigation.recovery.failedKey
+    readonly property bool ready: comment.text.trim() !== "" && !marks.asking && consent.isGiven
 
     name: "acknowledge"
     keys: [failedKey]
     title: failedKey === "" ? qsTr("Acknowledge the recoveries of %1").arg(Session.aliasOf(Navigation.cluster))
                             : qsTr("Acknowledge the recovery of %1").arg(failedKey)
+    lifts: "ack-cluster-recoveries"
+    liftsIn: !visible ? "" : failedKey === "" ? Navigation.cluster : Session.clusterOf(failedKey)
     first: comment
     asker: MarkRequests { id: marks }
     onBegun: comment.text = ""
@@ -28,19 +31,20 @@ ServerDialog {
     ClusterStatement {
         width: parent.width
         title: qsTr("The cluster now")
-        cluster: !dialog.visible ? "" : dialog.failedKey === "" ? Navigation.cluster : Session.clusterOf(dialog.failedKey)
+        cluster: dialog.liftsIn
     }
 
     buttons: BButton {
         objectName: "acknowledgeSure"
         text: qsTr("Acknowledge")
         primary: true
-        enabled: comment.text.trim() !== "" && !marks.asking
+        dangerous: dialog.consent.isNeeded
+        enabled: dialog.ready
         onClicked: dialog.go()
     }
 
     function go() {
-        if (comment.text.trim() === "" || marks.asking)
+        if (!ready)
             return
         if (Navigation.recovery.uid !== "")
             return marks.acknowledge(Navigation.recovery.uid, comment.text)

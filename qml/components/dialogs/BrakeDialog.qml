@@ -13,6 +13,7 @@ ServerDialog {
 
     name: "brake"
     keys: []
+    lifts: "release-failover-brake"
     title: qsTr("Release the failover brake")
     asker: MarkRequests { id: requests }
 
@@ -28,15 +29,18 @@ ServerDialog {
         delegate: Column {
             id: held
             required property string modelData
+            // Without an alias, a cluster goes by the name of its first master.
+            readonly property string cluster: Session.clusterOf(modelData) || modelData
+            readonly property string alias: Session.aliasOf(cluster)
             objectName: "braked:" + modelData
             width: dialog.availableWidth
             spacing: Theme.gap
-            // Without an alias, a cluster goes by the name of its first master.
-            ClusterStatement { width: held.width; title: held.modelData; cluster: Session.clusterOf(held.modelData) || held.modelData }
+            ClusterStatement { width: held.width; title: held.modelData; cluster: held.cluster }
             BButton {
                 objectName: "release:" + held.modelData
                 text: qsTr("Release %1").arg(held.modelData)
-                enabled: Session.mayWrite && !requests.asking
+                dangerous: dialog.consent.aliases.includes(held.alias)
+                enabled: Session.mayWrite && !requests.asking && dialog.consent.isGivenFor(held.alias)
                 onClicked: requests.request(["release-failover-brake", held.modelData], {})
             }
         }
@@ -45,7 +49,8 @@ ServerDialog {
         objectName: "releaseAll"
         text: qsTr("Release all clusters")
         primary: true
-        enabled: !requests.asking
+        dangerous: dialog.consent.isNeeded
+        enabled: !requests.asking && dialog.consent.isGiven
         onClicked: requests.request(["release-failover-brake", "*"], {})
     }
 }

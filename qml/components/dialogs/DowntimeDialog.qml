@@ -13,6 +13,7 @@ ServerDialog {
     readonly property bool ready: owner.text.trim() !== "" && reason.text.trim() !== "" && span.endMs !== null
 
     name: "downtime"
+    lifts: downtiming.present.length > 0 ? "end-downtime" : ""
     title: ends ? qsTr("End the downtime of %1?").arg(downtiming.titles.join(", "))
         : downtiming.keys.length === 1 ? qsTr("Downtime for %1").arg(downtiming.keys[0]) : qsTr("Downtime for %n server(s)", "", downtiming.keys.length)
     first: !ends && reason.text === "" ? reason : null // Enter must not begin a downtime whose fields were filled in unasked
@@ -63,7 +64,8 @@ ServerDialog {
             text: qsTr("End downtime")
             visible: downtiming.present.length > 0
             primary: dialog.ends
-            enabled: !downtiming.asking
+            dangerous: dialog.consent.isNeeded
+            enabled: !downtiming.asking && dialog.consent.isGiven
             onClicked: downtiming.end()
         },
         BButton {

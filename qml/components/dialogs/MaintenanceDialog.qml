@@ -12,6 +12,7 @@ ServerDialog {
     readonly property bool ready: owner.text.trim() !== "" && reason.text.trim() !== "" && !marks.asking
 
     name: "maintenance"
+    lifts: marks.lockedCount > 0 ? "end-maintenance" : ""
     title: ends ? qsTr("End the maintenance of %1?").arg(marks.titles.join(", "))
         : marks.keys.length === 1 ? qsTr("Maintenance of %1").arg(marks.keys[0]) : qsTr("Maintenance of %n server(s)", "", marks.keys.length)
     first: ends ? null : reason
@@ -50,7 +51,8 @@ ServerDialog {
             text: qsTr("End maintenance")
             visible: marks.lockedCount > 0
             primary: dialog.ends
-            enabled: !marks.asking
+            dangerous: dialog.consent.isNeeded
+            enabled: !marks.asking && dialog.consent.isGiven
             onClicked: marks.endMaintenance()
         },
         BButton { objectName: "maintenanceBegin"; text: qsTr("Begin maintenance"); visible: !dialog.ends; primary: true; enabled: dialog.ready; onClicked: dialog.begin() }

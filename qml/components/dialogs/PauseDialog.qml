@@ -10,7 +10,7 @@ ServerDialog {
 
     property string cluster
     property bool resumes: false ///< fixed when it opens, so that the button keeps its meaning
-    readonly property bool ready: resumes || (owner.text.trim() !== "" && reason.text.trim() !== "" && span.endMs !== null)
+    readonly property bool ready: resumes ? consent.isGiven : owner.text.trim() !== "" && reason.text.trim() !== "" && span.endMs !== null
     /// The changes of the drains that the pause holds up.
     readonly property var waiting: ServiceState.openDrains.reduce((all, drain) => all.concat(Array.from(drain.clusters)), [])
         .filter(part => part.cluster === Session.aliasOf(cluster) && part.why?.code === "drain-paused")
@@ -29,6 +29,8 @@ ServerDialog {
 
     name: "pause"
     keys: []
+    lifts: resumes ? "resume" : ""
+    liftsIn: cluster
     title: (resumes ? qsTr("Resume the failover of %1?") : qsTr("Pause the failover of %1")).arg(Session.aliasOf(cluster))
     first: resumes ? null : reason
     asker: MarkRequests { id: requests }
@@ -66,6 +68,7 @@ ServerDialog {
         objectName: "pauseSure"
         text: dialog.resumes ? qsTr("Resume") : qsTr("Pause")
         primary: true
+        dangerous: dialog.consent.isNeeded
         enabled: dialog.ready && !requests.asking
         onClicked: dialog.submit()
     }

@@ -12,6 +12,7 @@ ServerDialog {
 
     name: "recoverySwitch"
     keys: []
+    lifts: off ? "enable-global-recoveries" : ""
     title: off ? qsTr("Enable automatic failover?") : qsTr("Disable automatic failover?")
     asker: MarkRequests { id: marks }
 
@@ -26,7 +27,8 @@ ServerDialog {
         objectName: "switchSure"
         text: dialog.off ? qsTr("Enable") : qsTr("Disable")
         primary: true
-        enabled: !marks.asking
+        dangerous: dialog.consent.isNeeded
+        enabled: !marks.asking && dialog.consent.isGiven
         onClicked: marks.switchRecoveries(dialog.off)
     }
 }

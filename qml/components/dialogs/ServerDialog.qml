@@ -18,6 +18,9 @@ Popup {
     property string title
     property var keys: Navigation.selection ///< the servers that it is about when it opens
     property bool stays: false ///< stays open after a success, for dialogs in which several things are done
+    property string lifts      ///< the service's name for the command by which it can lift a blocker of a failover
+    property string liftsIn: Session.clusterOf(asker.keys[0] ?? "") ///< that blocker's cluster; empty for all
+    readonly property alias consent: consent
     default property alias content: body.data
     property alias buttons: footer.data
 
@@ -108,6 +111,11 @@ Popup {
                 width: scroller.width - 2 * Theme.unit
                 spacing: Theme.wide
             }
+        }
+        PriceConsent {
+            id: consent
+            Layout.fillWidth: true
+            prices { command: dialog.visible ? dialog.lifts : ""; cluster: dialog.liftsIn; keys: dialog.asker.keys }
         }
         RefusalNotes { Layout.fillWidth: true; asker: dialog.asker }
         RowLayout {

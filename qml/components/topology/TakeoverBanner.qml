@@ -26,6 +26,8 @@ BBanner {
     }
 
     LatestTakeover { id: latest }
+    ServerDetails { id: successor; key: latest.successorKey }
+    BlockerPrices { id: prices; command: successor.known && !latest.acknowledged ? "ack-cluster-recoveries" : ""; cluster: successor.cluster }
     MarkRequests {
         id: request
         // The dialog asks again, and shows why it is refused.
@@ -44,9 +46,11 @@ BBanner {
         objectName: "acknowledgeTakeover"
         visible: !latest.acknowledged
         enabled: Session.mayWrite && !pause.running
-        text: qsTr("Acknowledge")
+        text: qsTr("Acknowledge") + (prices.found.length > 0 ? "…" : "")
         tip: qsTr("Allows the next failover of this cluster")
         onClicked: {
+            if (prices.found.length > 0)
+                return Navigation.acknowledge(latest.uid, latest.failedKey)
             pause.restart()
             request.keys = [latest.failedKey]
             request.acknowledge(latest.uid, "seen by " + Words.owner())

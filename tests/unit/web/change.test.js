@@ -7,7 +7,7 @@ import { ServiceError } from '../../../resources/web/api.js';
 import { Change } from '../../../resources/web/change.js';
 import { changeView } from '../../../resources/web/changeview.js';
 import { actionPath, menuOf, serverAction } from '../../../resources/web/operations.js';
-import { cluster, drain, job, key, problem, server, wording } from './fixtures.js';
+import { cluster, command, drain, job, key, problem, server, wording } from './fixtures.js';
 
 const STEP = { id: 1, kind: 'point-to', target: { host: 'b', port: 3306 }, other: null, hooks: '', why: '' };
 /** @param {string} hash @returns {Plan} */
@@ -30,7 +30,7 @@ async function begin(kind, responses, more) {
     return { value, size: 0 };
   }, () => {});
   await change.begin();
-  return { change, confirmed: () => sent.filter(path => path.includes('confirm=')), shown: () => JSON.stringify(changeView(change, '', true)) };
+  return { change, sent, confirmed: () => sent.filter(path => path.includes('confirm=')), shown: () => JSON.stringify(changeView(change, '', true)) };
 }
 
 test('the plan that was shown is confirmed once, however often the button is pressed', async () => {
@@ -176,4 +176,37 @@ test('an undrain names the other drains of its servers, and what it has left und
   assert.match(shown(), /not back in service yet/);
   await change.follow();
   assert.match(shown(), /It is stopped.*result warning/);
+});
+
+/** @param {string} host @param {Problem[]} problems */
+const stateOf = (host, ...problems) => /** @type {ClusterState} */ ({ cluster: cluster(host), state: 'failed', problems });
+/** @param {AdvisedCommand} riskyCommand */
+const blocked = riskyCommand => problem('b', 'failed', { riskyCommand, price: wording('It can lose rows.') });
+
+test('lifting a blocker shows the price of the failover, and needs the name', async () => {
+  const everywhere = { cluster: undefined, target: ['*'] };
+  /** @type {[string, AdvisedCommand, Partial<Action>?][]} */
+  const rows = [
+    ['resume-failover', command('resume')], ['end-downtime', command('end-downtime', { server: 'b:3306' })],
+    ['end-downtime', command('end-downtime', { server: 'another-replica:3306' })], ['end-maintenance', command('end-maintenance', { server: 'b:3306' })],
+    ['acknowledge', command('ack-cluster-recoveries')], ['ack-instance-recoveries', command('ack-cluster-recoveries')],
+    ['release-failover-brake', command('release-failover-brake'), everywhere], ['enable-global-recoveries', command('enable-global-recoveries'), everywhere],
+  ];
+  for (const [kind, risky, more] of rows) {
+    const { change, sent } = await begin(kind, [], more);
+    const states = [stateOf('other'), stateOf('shop', blocked(risky))];
+    assert.match(JSON.stringify(changeView(change, '', true, states)), /shop: It can lose rows.*Type shop to confirm.*primary.danger/, kind);
+    await change.confirm({ comment: 'seen', name: 'other' }, states);
+    assert.deepEqual(sent, [], kind);
+    await change.confirm({ comment: 'seen', name: 'shop' }, states);
+    assert.match(sent.join(' '), /^(?!.*name=)\S+$/, kind);
+  }
+});
+
+test('what does not lift that blocker needs no name', async () => {
+  for (const more of [{ kind: 'end-maintenance' }, { subject: 'c:3306' }, { cluster: cluster('other') }]) {
+    const { change } = await begin('end-downtime', [], more);
+    await change.confirm({}, [stateOf('shop', blocked(command('end-downtime', { server: 'b:3306' })))]);
+    assert.equal(change.phase, 'done');
+  }
 });
