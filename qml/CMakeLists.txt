@@ -40,6 +40,7 @@ set(files
   components/shell/Notices.qml components/inspector/JobsPart.qml components/inspector/PoolsPart.qml components/shell/WindowButton.qml
   components/inspector/DrainsPart.qml
   components/dialogs/BlockerPrices.qml components/dialogs/PriceConsent.qml
+  components/plan/HiddenChange.qml components/plan/OpenChanges.qml
   components/dialogs/AbortDialog.qml components/dialogs/BrakeDialog.qml components/dialogs/JobDialog.qml components/dialogs/PauseDialog.qml
   components/cluster/AdviceButton.qml components/cluster/NextStep.qml components/shell/VerdictBanner.qml
   controls/BannerRow.qml components/shell/Banners.qml components/cluster/ClusterStatement.qml

@@ -10,7 +10,7 @@ FocusScope {
     id: bench
 
     readonly property alias canvas: topology.canvas
-    readonly property alias change: plan
+    readonly property PlannedChange change: plans.current
     readonly property alias drain: draining
     readonly property alias commands: actions
     readonly property alias banners: notices
@@ -28,10 +28,12 @@ FocusScope {
             otherPage.forceActiveFocus()
     }
 
-    PlannedChange { id: plan; onChanged: if (open) draining.close() }
+    onChangeChanged: if (change?.open) draining.close()
+
+    OpenChanges { id: plans }
     DrainChange { id: draining }
     ClusterLoader { subject: Navigation.cluster; active: Session.state === SessionState.Live }
-    Commands { id: actions; canvas: topology.canvas; change: plan }
+    Commands { id: actions; canvas: topology.canvas; changes: plans }
     Rectangle { anchors.fill: parent; color: Theme.color.window }
     ColumnLayout {
         anchors.fill: parent
@@ -43,7 +45,7 @@ FocusScope {
             commands: actions
             onSearched: bench.focusPage()
         }
-        Banners { id: notices; Layout.fillWidth: true; z: 1; change: plan; facts: topology.facts }
+        Banners { id: notices; Layout.fillWidth: true; z: 1; changes: plans; facts: topology.facts }
         RowLayout {
             Layout.fillWidth: true
             Layout.fillHeight: true
@@ -54,7 +56,7 @@ FocusScope {
                 Layout.fillHeight: true
                 currentIndex: ({ clusters: 0, topology: 1, recoveries: 2 })[Navigation.page] ?? 3
                 ClustersPage { id: clusters; objectName: "clustersPage" }
-                TopologyPage { id: topology; objectName: "topologyPage"; change: plan; commands: actions }
+                TopologyPage { id: topology; objectName: "topologyPage"; change: bench.change; commands: actions }
                 RecoveriesPage { id: recoveries; objectName: "recoveriesPage" }
                 // These are made when they are looked at: they ask the service, or follow every server.
                 Loader {
@@ -69,9 +71,9 @@ FocusScope {
             Item {
                 Layout.fillHeight: true
                 Layout.preferredWidth: Math.max(280, Math.min(360, bench.width / 4.5))
-                visible: plan.open || draining.open || !(["problems", "audit", "nodes", "jobs"].includes(Navigation.page) || Navigation.page === "topology" && Navigation.travels)
+                visible: bench.change.open || draining.open || !(["problems", "audit", "nodes", "jobs"].includes(Navigation.page) || Navigation.page === "topology" && Navigation.travels)
                 Inspector { objectName: "inspector"; anchors.fill: parent; visible: !sheet.visible }
-                PlanSheet { id: sheet; anchors.fill: parent; change: plan; drain: draining; onClosed: bench.focusPage() }
+                PlanSheet { id: sheet; anchors.fill: parent; changes: plans; drain: draining; onClosed: bench.focusPage() }
             }
         }
     }
@@ -91,6 +93,10 @@ FocusScope {
     PauseDialog {}
     BrakeDialog {}
     Connections {
+        target: bench.change
+        function onChanged() { if (bench.change.open) draining.close() }
+    }
+    Connections {
         target: Session
         function onAddressChanged() { draining.close() }
     }
@@ -99,15 +105,15 @@ FocusScope {
         function onPageChanged() { bench.focusPage() }
         function onTravelsChanged() { bench.focusPage() }
         function onDrainAsked(verb, kind, name, owner) {
-            plan.close()
-            if (!plan.open) // one that runs stays
-                draining.begin(verb, kind, name, owner)
+            plans.leave()
+            draining.begin(verb, kind, name, owner)
         }
+        function onMoveAsked(operation) { plans.available().preview(operation) }
         function onPlanAsked(key, verb, value) {
             if (verb === "force-master-takeover")
-                plan.previewTakeoverBy(key)
+                plans.available().previewTakeoverBy(key)
             else
-                plan.previewOn(key, verb, value)
+                plans.available().previewOn(key, verb, value)
         }
     }
 }

@@ -1574,6 +1574,29 @@
         </message>
     </context>
     <context>
+        <name>HiddenChange</name>
+        <message>
+            <source>Running: %1</source>
+            <translation>运行中：%1</translation>
+        </message>
+        <message>
+            <source>Ended: %1</source>
+            <translation>已结束：%1</translation>
+        </message>
+        <message>
+            <source>Failed: %1</source>
+            <translation>失败：%1</translation>
+        </message>
+        <message>
+            <source>Needs your attention: %1</source>
+            <translation>需要处理：%1</translation>
+        </message>
+        <message>
+            <source>Show</source>
+            <translation>显示</translation>
+        </message>
+    </context>
+    <context>
         <name>Inspector</name>
         <message>
             <source>Inspector</source>
@@ -1944,10 +1967,6 @@
     </context>
     <context>
         <name>MoveLayer</name>
-        <message>
-            <source>Another change is running. Wait until it has finished.</source>
-            <translation>另一项更改正在执行，须等它结束。</translation>
-        </message>
         <message>
             <source>Finding possible masters…</source>
             <translation>正在查找可用的主库…</translation>
@@ -2567,6 +2586,10 @@
     <context>
         <name>PlanFooter</name>
         <message>
+            <source>Hide</source>
+            <translation>隐藏</translation>
+        </message>
+        <message>
             <source>Writes will stop. Type the cluster's name to continue: %1</source>
             <translation>写入将中断。要继续，请输入集群名称：%1</translation>
         </message>
@@ -2585,10 +2608,6 @@
         <message>
             <source>Undo…</source>
             <translation>撤销…</translation>
-        </message>
-        <message>
-            <source>Running…</source>
-            <translation>正在执行…</translation>
         </message>
         <message>
             <source>Cancel</source>

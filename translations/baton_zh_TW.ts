@@ -1574,6 +1574,29 @@
         </message>
     </context>
     <context>
+        <name>HiddenChange</name>
+        <message>
+            <source>Running: %1</source>
+            <translation>執行中：%1</translation>
+        </message>
+        <message>
+            <source>Ended: %1</source>
+            <translation>已結束：%1</translation>
+        </message>
+        <message>
+            <source>Failed: %1</source>
+            <translation>失敗：%1</translation>
+        </message>
+        <message>
+            <source>Needs your attention: %1</source>
+            <translation>需要處理：%1</translation>
+        </message>
+        <message>
+            <source>Show</source>
+            <translation>顯示</translation>
+        </message>
+    </context>
+    <context>
         <name>Inspector</name>
         <message>
             <source>Inspector</source>
@@ -1944,10 +1967,6 @@
     </context>
     <context>
         <name>MoveLayer</name>
-        <message>
-            <source>Another change is running. Wait until it has finished.</source>
-            <translation>另一項變更正在執行，須等它結束。</translation>
-        </message>
         <message>
             <source>Finding possible masters…</source>
             <translation>正在尋找可用的主節點…</translation>
@@ -2567,6 +2586,10 @@
     <context>
         <name>PlanFooter</name>
         <message>
+            <source>Hide</source>
+            <translation>隱藏</translation>
+        </message>
+        <message>
             <source>Writes will stop. Type the cluster's name to continue: %1</source>
             <translation>寫入將中斷。若要繼續，請輸入叢集名稱：%1</translation>
         </message>
@@ -2585,10 +2608,6 @@
         <message>
             <source>Undo…</source>
             <translation>撤銷…</translation>
-        </message>
-        <message>
-            <source>Running…</source>
-            <translation>正在執行…</translation>
         </message>
         <message>
             <source>Cancel</source>

@@ -301,7 +301,6 @@ FocusScope {
         anchors.fill: parent
         canvas: canvas
         drawing: content
-        change: canvas.change
     }
     FocusRing { shown: canvas.activeFocus && Navigation.selectedKey === ""; margin: 0; radius: 0; border.width: 1 }
 

@@ -31,6 +31,8 @@ QtObject {
     signal anotherWindowAsked
     /// Asks for the plan of a change of one server.
     signal planAsked(string key, string verb, string value)
+    /// Asks for the plan of an operation, as Destinations gives it.
+    signal moveAsked(var operation)
     /// Asks for the preview of a `drain`, or of the `undrain` of what `owner` has drained. `kind`: `server`, `host` or `data-center`.
     signal drainAsked(string verb, string kind, string name, string owner)
 

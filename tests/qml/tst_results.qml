@@ -103,6 +103,47 @@ Item {
                 Bench.tell("recovery-changed", { recovery: Object.assign(recovery, { RecoveryEndTimestamp: "2026-01-01T00:00:00Z" }) })
                 shows("headline", "db-03: set-writeable ends that.")
             }
+            function test_aRunningChangeIsHiddenAndFoundAgain() {
+                const plan = planOf(["drain"])
+                serve(replica)
+                const bench = find("workbench")
+                const running = preview(plan)
+                Bench.holdAnswers()
+                running.confirm("shop-main")
+                Bench.tell("plan-begun", { uid: "u", by: "ann", plan: plan })
+                click("closePlan")
+                verify(find("inspector") !== null && find("planSheet") === null)
+                shows("hiddenChange", "Running: Force failover of db-03")
+                compare(find("foreignBanner"), null)
+
+                click("showChange")
+                compare(bench.change, running)
+                Navigation.act(replica, "stop-replica", "")
+                shows("planSentence", "db-07 · Replication: Stop")
+                click("showChange")
+                bench.commands.drain("server", replica)
+                shows("planSentence", "Drain db-07")
+                click("showChange")
+                shows("planSentence", "Force failover of db-03")
+                keyClick(Qt.Key_Escape)
+                compare(running.state, ChangeState.Running)
+            }
+            function test_aHiddenChangeKeepsItsResult() {
+                openTopology(master)
+                const change = find("workbench").change
+                change.previewOn(replica, "stop-replica")
+                waitForValue(change, "state", ChangeState.Ready)
+                change.confirm(change.nameToType)
+                find("planSheet").leave()
+                Bench.playOn(14900)
+                waitUntil(() => find("moreBanners") !== null)
+                click("moreBanners")
+                shows("hiddenChange", "Ended: db-07 · Replication: Stop")
+                click("showChange")
+                shows("planOutcome", "Done")
+                click("closePlan")
+                compare(find("hiddenChange"), null)
+            }
             function test_theRunningStepIsInView() {
                 const plan = planOf(Array(30).fill("drain"))
                 serve(replica)

@@ -14,9 +14,9 @@ Rectangle {
     property bool hasKeys: false ///< the sheet has the keyboard focus, so that the name can be typed at once
     readonly property bool named: change.nameToType === "" || nameField.text.trim() === change.nameToType
     readonly property bool lacksConsent: consent.visible && !consent.on
-    /// The service goes on with a drain when its panel is closed.
-    readonly property bool mustStay: change.state === ChangeState.Running && !drain
     readonly property bool mayConfirm: change.confirmable && named && !lacksConsent && Session.state === SessionState.Live
+
+    signal leaveAsked
 
     function confirm() {
         if (mayConfirm)
@@ -111,10 +111,9 @@ Rectangle {
             BButton {
                 objectName: "closePlan"
                 Layout.fillWidth: true
-                enabled: !footer.mustStay
-                text: footer.mustStay ? qsTr("Running…")
+                text: footer.change.state === ChangeState.Running && !footer.drain ? qsTr("Hide")
                     : footer.change.confirmable || footer.change.state === ChangeState.Planning ? qsTr("Cancel") : qsTr("Close")
-                onClicked: footer.change.close()
+                onClicked: footer.leaveAsked()
             }
             BButton {
                 objectName: "confirmPlan"

@@ -11,7 +11,8 @@ import Baton.Ui
 FocusScope {
     id: sheet
 
-    required property PlannedChange change
+    required property OpenChanges changes
+    readonly property PlannedChange change: changes.current
     required property DrainChange drain ///< never open together with `change`
     readonly property var shown: drain.open ? drain : change
     readonly property int changeState: shown.state
@@ -20,6 +21,12 @@ FocusScope {
 
     signal closed
 
+    function leave(): void {
+        if (drain.open)
+            drain.close()
+        else
+            changes.leave()
+    }
     function reveal(step: Item): void {
         scroller.contentY = Math.max(0, Math.min(scroller.contentHeight - scroller.height, step.mapToItem(body, 0, 0).y - scroller.height / 2))
     }
@@ -28,10 +35,7 @@ FocusScope {
     visible: change.open || drain.open
     Accessible.role: Accessible.Pane
     Accessible.name: qsTr("Plan")
-    Keys.onEscapePressed: event => {
-        event.accepted = change.state !== ChangeState.Running
-        shown.close()
-    }
+    Keys.onEscapePressed: leave()
     onChangeStateChanged: {
         if (changeState !== ChangeState.Running)
             scroller.contentY = 0 // the result stands at the top
@@ -93,5 +97,6 @@ FocusScope {
         anchors { left: parent.left; right: parent.right; bottom: parent.bottom; leftMargin: 1 }
         change: sheet.shown
         hasKeys: sheet.activeFocus
+        onLeaveAsked: sheet.leave()
     }
 }

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+pragma ComponentBehavior: Bound
 import QtQuick
 import Baton
 import Baton.Ui
@@ -8,10 +9,10 @@ import Baton.Ui
 BannerRow {
     id: banners
 
-    required property PlannedChange change
+    required property OpenChanges changes
     required property var facts ///< of the open cluster, or null
     /// Changes when a banner's button has led somewhere.
-    readonly property string place: Navigation.page + Navigation.dialog + Navigation.selectedKey + change.open
+    readonly property string place: Navigation.page + Navigation.dialog + Navigation.selectedKey + changes.current.open
 
     objectName: "banners"
     idleText: qsTr("%n cluster(s)", "", Session.clusterCount) + " · " + qsTr("%n server(s)", "", Session.serverCount)
@@ -56,7 +57,15 @@ BannerRow {
         text: Words.keyringError()
         BButton { objectName: "dismissKeyring"; text: qsTr("Close"); onClicked: Session.dismissKeyringError() }
     }
-    ForeignBanner { change: banners.change }
+    Repeater {
+        model: banners.changes.others.length
+        delegate: HiddenChange {
+            required property int index
+            change: banners.changes.others[index]
+            onShowAsked: banners.changes.show(change)
+        }
+    }
+    ForeignBanner { own: banners.changes.confirmed }
     BBanner {
         objectName: "disabledBanner"
         active: Session.recoveriesDisabled

@@ -9,7 +9,7 @@ QtObject {
     id: commands
 
     required property Item canvas ///< the TopologyCanvas
-    required property PlannedChange change
+    required property OpenChanges changes
     /// For each: its name, its icon, its key, the command line's words for it, whether it works on one server at a time only, and whether
     /// it only `reads`. Without texts, so that a change of language makes no shortcut anew.
     readonly property var ofServers: [
@@ -136,8 +136,8 @@ QtObject {
         case "moveReplicas": return canvas.moves.begin(key, name === "moveReplicas")
         case "drain": return drain("server", key)
         case "undrain": return undrain(drainWith(key).kind, drainWith(key).name)
-        case "switch": return change.previewSwitchTo(key)
-        case "undo": return change.previewUndoOf(key)
+        case "switch": return changes.available().previewSwitchTo(key)
+        case "undo": return changes.available().previewUndoOf(key)
         case "history": return Navigation.openAudit(key)
         case "lag": return Navigation.openServer(mostLagging())
         case "travel": return Navigation.travel()

@@ -8,7 +8,7 @@ import Baton.Ui
 BBanner {
     id: banner
 
-    required property PlannedChange change
+    property alias own: foreign.own
     readonly property var told: foreign.latest
     property string closed ///< the change whose banner the user has closed
 
@@ -19,7 +19,7 @@ BBanner {
     iconName: "note"
     text: told === null ? "" : sentence()
 
-    ForeignChange { id: foreign; own: banner.change.confirmed }
+    ForeignChange { id: foreign }
     BButton {
         objectName: "showForeign"
         quiet: true

@@ -12,7 +12,6 @@ FocusScope {
 
     required property Item canvas ///< the TopologyCanvas that it lies on
     required property Item drawing ///< the item in whose coordinates the servers are placed
-    required property PlannedChange change
 
     property bool active: false
     property bool carried: false ///< by the pressed mouse; otherwise the target is chosen with the keys or a click
@@ -21,7 +20,6 @@ FocusScope {
     property point hand          ///< where the ghost is held
     readonly property string key: destinations.key
     readonly property bool together: destinations.together
-    readonly property bool busy: change.state === ChangeState.Running
     readonly property var fate: destinations.asking || target === "" ? null : destinations.at(target)
 
     /// Takes a server up with the mouse. False when there is none: then the drawing is panned.
@@ -56,10 +54,10 @@ FocusScope {
         if (dropped)
             return
         const operation = destinations.operationTo(target)
-        const wanted = active && !busy && operation.length > 0
+        const wanted = active && operation.length > 0
         cancel()
         if (wanted)
-            change.preview(operation)
+            Navigation.moveAsked(operation)
     }
     /// A click that chooses the target.
     function dropAt(point) {
@@ -106,8 +104,6 @@ FocusScope {
             aim(nearest)
     }
     function words() {
-        if (busy)
-            return qsTr("Another change is running. Wait until it has finished.")
         if (destinations.asking)
             return qsTr("Finding possible masters…")
         if (destinations.refusal !== Refusal.None)
@@ -208,7 +204,7 @@ FocusScope {
         y: Math.max(Theme.gap, Math.min(moves.height - height - Theme.gap, moves.hand.y + Theme.pad))
         title: moves.together ? qsTr("Replicas of %1").arg(Session.titleOf(moves.key)) : Session.titleOf(moves.key)
         text: moves.active ? moves.words() : ""
-        possible: moves.fate !== null && moves.fate.possible && !moves.busy
+        possible: moves.fate !== null && moves.fate.possible
         refused: moves.fate !== null && !moves.fate.possible
     }
     Rectangle {

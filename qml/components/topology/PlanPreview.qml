@@ -20,6 +20,12 @@ Row {
     visible: Boolean(change?.confirmable) && topology.awaitsMoves && !suspended
     spacing: Theme.unit
 
+    onChangeChanged: {
+        forget()
+        if (change)
+            follow()
+    }
+
     function follow() {
         const isDone = change.state === ChangeState.Done
         if (change.confirmable) {
