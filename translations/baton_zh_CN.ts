@@ -493,6 +493,10 @@
     <context>
         <name>Changes</name>
         <message>
+            <source>Afterwards: %1</source>
+            <translation>变更之后：%1</translation>
+        </message>
+        <message>
             <source>Blocked: %1</source>
             <translation>已阻止：%1</translation>
         </message>

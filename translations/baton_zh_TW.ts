@@ -493,6 +493,10 @@
     <context>
         <name>Changes</name>
         <message>
+            <source>Afterwards: %1</source>
+            <translation>變更之後：%1</translation>
+        </message>
+        <message>
             <source>Blocked: %1</source>
             <translation>已阻止：%1</translation>
         </message>

@@ -8,15 +8,20 @@ import Baton
 QtObject {
     /// The problems that say what a danger says, and more.
     readonly property var restated: ({ "loses": "transactions-lost", "may-lose": "transactions-at-risk", "adds-writer": "two-writers", "blocks-commits": "commits-wait" })
+    /// These speak of the change itself. The other problems describe the cluster after it, in the present tense.
+    readonly property var losses: ["transactions-lost", "transactions-at-risk"]
 
     function rowOf(severity: string, text: string, note: var): var { return { severity: severity, text: Format.titled(text), note: Format.titled(note ?? "") } }
     function foresees(afterwards: var, code: var): bool { return Array.from(afterwards?.problems ?? []).some(problem => problem.code === code) }
 
     function ofPlan(plan: var): var {
         const afterwards = plan.afterwards
-        const problems = Array.from(afterwards?.problems ?? []).map(problem => rowOf(
-            problem.code === restated[plan.danger?.code] ? "critical" : Words.severityName(Statements.severityOf(problem.severity)),
-            Phrases.verdict(problem), Statements.joined(Array.from(problem.consequences).map(one => Phrases.verdict(one)))))
+        const all = Array.from(afterwards?.problems ?? [])
+        const isLoss = problem => losses.includes(problem.code)
+        const problems = all.filter(isLoss).concat(all.filter(problem => !isLoss(problem))).map(problem => rowOf(
+            isLoss(problem) || problem.code === restated[plan.danger?.code] ? "critical" : Words.severityName(Statements.severityOf(problem.severity)),
+            isLoss(problem) ? Phrases.verdict(problem) : qsTr("Afterwards: %1").arg(Phrases.verdict(problem)),
+            Statements.joined(Array.from(problem.consequences).map(one => Phrases.verdict(one)))))
         const danger = foresees(afterwards, restated[plan.danger?.code]) ? "" : Phrases.verdict(plan.danger)
         return problems.filter(row => row.severity === "critical").concat(
             rowOf(afterwards?.allClear ? "" : "critical", danger),

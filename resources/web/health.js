@@ -72,9 +72,12 @@ export function errorText(quoted) {
 /** @param {Instance} server */
 export const hasSqlError = server => server.ReplicationSQLThreadState === THREAD.stopped && errorText(server.LastSQLError) !== '';
 
+/** @param {Plan} plan */
+export const lossText = ({ knownLoss, unknownLoss }) => (unknownLoss ? t('Transactions lost: at least %1', knownLoss) : t('Transactions lost: %1', knownLoss));
+
 /** @param {Plan | null | undefined} plan one that has succeeded @param {boolean} hasProblems @param {string} text for a plain success @returns {Verdict} */
 export function successVerdict(plan, hasProblems, text) {
-  if (plan?.knownLoss) return verdict('warning', t('Transactions lost: %1', plan.knownLoss));
+  if (plan?.knownLoss) return verdict('warning', lossText(plan));
   if (plan?.unknownLoss) return verdict('warning', t('Transactions may be lost'));
   return hasProblems ? verdict('warning', t('Succeeded with problems')) : verdict('info', text);
 }

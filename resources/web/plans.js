@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Markup of a plan and its steps: as a preview, while it runs, and in the record.
 import { h } from './dom.js';
-import { address, verdict } from './health.js';
+import { address, lossText, verdict } from './health.js';
 import { durationText, serviceText, stepText, t, wordingText } from './i18n.js';
 import { badge, note, notice } from './parts.js';
 import { problemNotices } from './problemview.js';
@@ -46,7 +46,7 @@ export function stepCard(step) {
 
 /** @param {Plan} plan @returns {Child[]} */
 export const lossNotices = plan => [
-  plan.knownLoss > 0 && notice('critical', t('Transactions missing on the candidate: %1', plan.knownLoss)),
+  plan.knownLoss > 0 && notice('critical', lossText(plan)),
   plan.unknownLoss && notice('warning', t('Data loss cannot be ruled out: %1', serviceText(plan.unknownLoss))),
 ];
 

@@ -136,7 +136,7 @@ Item {
                 serve(replica)
                 preview({ danger: { code: "ends-protection", args: [], text: "Not protected.", name: "shop" }, warnings: ["It is busy."],
                           afterwards: { problems: [problem("failed", master, "Commits wait."), problem("warning", master, "It lags.")] } })
-                compare(textOf("afterwards"), "Commits wait.\nNot protected.\nIt lags.\nIt is busy.")
+                compare(textOf("afterwards"), "Afterwards: Commits wait.\nNot protected.\nAfterwards: It lags.\nIt is busy.")
                 compare(find("worstConsequence").severity, "critical")
                 shows("planSheet", "Type shop to confirm.")
                 compare(find("outage"), null)

@@ -51,6 +51,21 @@ Item {
                 preview(planOf(["drain"], row.more))
                 compare(textOf("loss"), row.text)
             }
+            function test_aLossComesFirstAndAFutureProblemSaysThatItIsOne() {
+                serve(replica)
+                const problems = [problem("not-ready", replica, "It commits alone."), problem("warning", master, "Rows will be lost.", { code: "transactions-lost" })]
+                preview(planOf(["drain"], { afterwards: { problems: problems }, danger: { code: "destroys", args: [], text: "It deletes data.", name: master } }))
+                compare(Changes.ofPlan(find("workbench").change).map(row => row.severity), ["critical", "critical", "critical"])
+                shows("worstConsequence", Phrases.verdict(problems[1]))
+                shows("afterwards", "Afterwards: It commits alone.")
+            }
+            function test_theNoticeOfAFailoverNamesItsLoss() {
+                serve(replica)
+                Bench.playOn(20000)
+                const loss = problem("warning", master, "It has lost at least 25 transactions.", { code: "lost-transactions" })
+                assess(replica, [loss])
+                shows("takeoverBanner", "It has lost at least 25 transactions.")
+            }
             function test_stepsKeepTheirResultsWhenThePlanIsMadeAgain() {
                 const plan = planOf(["fence", "set-writeable"])
                 const change = carryOut(plan)

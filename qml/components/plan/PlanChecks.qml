@@ -22,7 +22,7 @@ InspectorPart {
     }
     LossRow {
         width: parent.width
-        visible: text !== "" && !["transactions-lost", "transactions-at-risk"].some(code => Changes.foresees(checks.change.afterwards, code))
+        visible: text !== "" && !Changes.losses.some(code => Changes.foresees(checks.change.afterwards, code))
         known: checks.change.knownLoss
         whyUnknown: checks.change.unknownLoss
     }

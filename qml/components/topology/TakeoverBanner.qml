@@ -18,6 +18,8 @@ BBanner {
     iconName: "recovery"
     text: (latest.acknowledged ? qsTr("Switchover: %1 took over from %2 %3.") : qsTr("%1 took over from %2 %3."))
         .arg(Session.titleOf(latest.successorKey)).arg(Session.titleOf(latest.failedKey)).arg(Format.ago(latest.endedMs))
+    note: Format.titled(Phrases.verdict(Array.from(failed.assessedProblems).find(problem => problem.code === "lost-transactions")))
+    noteIcon: "problem"
 
     onRankChanged: {
         if (rank >= 0 && rank < formerRank) // it has moved under the pointer
@@ -26,6 +28,7 @@ BBanner {
     }
 
     LatestTakeover { id: latest }
+    ServerDetails { id: failed; key: latest.failedKey }
     ServerDetails { id: successor; key: latest.successorKey }
     BlockerPrices { id: prices; command: successor.known && !latest.acknowledged ? "ack-cluster-recoveries" : ""; cluster: successor.cluster }
     MarkRequests {

@@ -210,3 +210,11 @@ test('what does not lift that blocker needs no name', async () => {
     assert.equal(change.phase, 'done');
   }
 });
+
+test('a loss is not exact while more may be lost', async () => {
+  const { change, shown } = await begin('recover', [[/plan=1/, { ...plan('one'), knownLoss: 25, unknownLoss: 'it committed alone' }]]);
+  assert.deepEqual(shown().match(/: (at least )?25/g), [': at least 25']);
+  await change.confirm({});
+  assert.match(shown(), /result warning.*Transactions lost: at least 25/);
+  assert.doesNotMatch(shown(), /: 25/);
+});
