@@ -51,11 +51,13 @@ ServerRole::Value roleOf(const FleetState &state, const KnownServer &known, int 
         return server.instance.group.memberRole == u"PRIMARY" ? ServerRole::GroupPrimary : ServerRole::GroupSecondary;
     if (server.isCoMaster)
         return ServerRole::CoMaster;
-    if (!server.instance.isReplica())
-        return (known.isFormerMaster || isLostInRecovery(server.marks) || state.folded.contains(known.key()))
-                && replicas == 0
-            ? ServerRole::Orphan
-            : ServerRole::Master;
+    if (!server.instance.isReplica()) {
+        const bool isDetached =
+            state.assessments.value(state.clusterOf(known)).detached.contains(known.key().toString());
+        const bool isReplaced =
+            known.isFormerMaster || isLostInRecovery(server.marks) || state.folded.contains(known.key());
+        return isDetached || (isReplaced && replicas == 0) ? ServerRole::Orphan : ServerRole::Master;
+    }
     const KnownServerPtr master = state.find(server.instance.replication.master);
     if (!master || state.clusterOf(*master) != state.clusterOf(known))
         return ServerRole::Orphan;

@@ -179,7 +179,11 @@ void StateWriter::putAssessment(const QJsonValue &json)
     known.servers = putVerdicts(json[u"cluster"].toString(), readVerdicts(json[u"servers"].toArray()));
     known.figures = json[u"figures"].toObject();
     m_state.isAssessed = true;
-    m_state.assessments.insert(json[u"cluster"].toString(), known);
+    const QStringList before = std::exchange(m_state.assessments[json[u"cluster"].toString()], known).detached;
+    for (const QString &name : before == known.detached ? QStringList() : before + known.detached) {
+        if (const KnownServerPtr server = m_state.find(name))
+            put(std::make_shared<const KnownServer>(*server)); // its role depends on that list
+    }
 }
 
 /// Replaces those of the cluster's present assessment. Returns the servers that have one.
