@@ -493,6 +493,10 @@
     <context>
         <name>Changes</name>
         <message>
+            <source>The topology has changed, so this preview is withdrawn. Nothing was done.</source>
+            <translation>拓扑已变化，此预览已撤回。未执行任何操作。</translation>
+        </message>
+        <message>
             <source>Afterwards: %1</source>
             <translation>变更之后：%1</translation>
         </message>

@@ -493,6 +493,10 @@
     <context>
         <name>Changes</name>
         <message>
+            <source>The topology has changed, so this preview is withdrawn. Nothing was done.</source>
+            <translation>拓撲已變更，此預覽已撤回。未執行任何操作。</translation>
+        </message>
+        <message>
             <source>Afterwards: %1</source>
             <translation>變更之後：%1</translation>
         </message>

@@ -91,6 +91,8 @@ void PlannedChange::forget()
 void PlannedChange::enter(ChangeState::Value state)
 {
     m_state = state;
+    if (isConfirmable())
+        m_masters = mastersNow();
     Q_EMIT changed();
 }
 
@@ -266,6 +268,11 @@ void PlannedChange::refresh(const Changes &changes)
 {
     if (m_state == ChangeState::Idle)
         return;
+    if (isConfirmable() && m_masters != mastersNow()) {
+        m_plan = m_former = {};
+        m_message.clear();
+        return enter(ChangeState::Refused); // without a refusal: it is withdrawn
+    }
     const ChangeState::Value before = m_state;
     const bool isSilent = m_refusal == Refusal::NotReached;
     const bool isFollowed = followRun();
@@ -330,7 +337,7 @@ QStringList PlannedChange::mastersNow() const
     QStringList masters;
     for (const PlannedStep &step : m_plan.steps()) {
         if (const KnownServerPtr server = fleet().find(step.target))
-            masters << server->server.instance.replication.master.toString();
+            masters << server->server.instance.replication.master.toString() << fleet().clusterOf(*server);
     }
     return masters;
 }

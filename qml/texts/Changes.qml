@@ -39,6 +39,8 @@ QtObject {
             ...all.map(part => Array.from(part.notes ?? []).map(note => rowOf("warning", Phrases.verdict(note), placeOf(part)))))
     }
 
+    function withdrawn(): string { return qsTr("The topology has changed, so this preview is withdrawn. Nothing was done.") }
+
     /// What a drain selects.
     function subject(kind: string, name: string): string {
         return kind === "host" ? qsTr("host %1").arg(name) : kind === "data-center" ? qsTr("data centre %1").arg(name) : Session.titleOf(name)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One change, from its preview to its result. It knows nothing of the document.
 import { ServiceError } from './api.js';
-import { pricesOf } from './fleet.js';
+import { affectedBy, pricesOf } from './fleet.js';
 import { address, clusterTitle } from './health.js';
 import { t } from './i18n.js';
 import { actionPath, operationOf } from './operations.js';
@@ -58,6 +58,8 @@ export class Change {
     this.requestId = '';
     /** The fields below a preview, as a query. */
     this.terms = '';
+    /** @type {string | undefined} The master of its cluster when the preview was first shown. */
+    this.master = undefined;
   }
 
   get operation() {
@@ -114,9 +116,22 @@ export class Change {
 
   /** @param {Plan | Job | Drain} preview */
   async show(preview, message = '') {
-    Object.assign(this, { preview, run: undefined, requestId: newRequestId() });
+    Object.assign(this, { preview, run: undefined, master: undefined, requestId: newRequestId() });
     this.earlier = (await this.runs()).map(run => run.uid);
     this.enter('ready', message);
+  }
+
+  /**
+   * Withdraws the preview if the cluster has got another master.
+   * @param {ClusterState[]} states
+   */
+  review(states) {
+    if (this.phase !== 'ready') return;
+    const master = affectedBy(this.action, states).map(state => state.cluster.ClusterName).join();
+    this.master ??= master;
+    if (master === this.master) return;
+    this.preview = undefined;
+    this.enter('refused', t('The topology has changed, so this preview is withdrawn. Nothing was done.'));
   }
 
   /** Asks how far the confirmed change has got. */

@@ -54,6 +54,7 @@ export class Dialog {
 
   draw() {
     if (!this.shown) return;
+    if (this.mayAct) this.shown.change.review(this.states);
     const { change, element, drawn } = this.shown;
     const view = `${change.phase} ${change.preview?.hash}`;
     if (view !== drawn) element.replaceChildren();

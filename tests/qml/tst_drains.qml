@@ -96,6 +96,17 @@ Item {
                 click("serverMenu:" + row.entry)
                 shows("planSentence", "Undrain")
             }
+            function test_aFailoverWithdrawsThePreview() {
+                serve(replica)
+                foresee({})
+                find("workbench").commands.run("drain")
+                waitUntil(() => find("confirmPlan")?.enabled)
+                Bench.playOn(20000)
+                shows("drainOutcome", "withdrawn")
+                compare(find("confirmPlan"), null)
+                click("previewAgain")
+                waitUntil(() => find("confirmPlan")?.enabled)
+            }
             function test_aRefusalIsShown() {
                 serve(replica)
                 Bench.answerTo("plan=1", answer("ERROR", "No such host."))

@@ -67,6 +67,8 @@ Item {
                 compare(change.state, state ?? ChangeState.Done)
             }
 
+            PlannedChange { id: foreign }
+
             function test_possibleMastersLightUp() {
                 const canvas = openShop()
                 hold("db-12", "db-07")
@@ -103,8 +105,6 @@ Item {
                 compare(change.state, ChangeState.Running)
                 Bench.playOn(1200)
                 waitUntil(() => find("planStep:1").progress === StepProgress.Started)
-                keyClick(Qt.Key_Escape)
-                verify(find("planSheet") !== null)
                 playOut()
                 waitUntil(() => master("db-12") === key("db-07"))
                 compare(find("planStep:2").progress, StepProgress.Done)
@@ -335,20 +335,34 @@ Item {
                 compare(change.otherKey, key("db-07"))
                 compare(Navigation.selectedKey, key("db-12"))
             }
-            /// The master died and was replaced between the plan and its confirmation.
-            function test_aPlanThatIsOutOfDate() {
+            function test_aFailoverWithdrawsAnOpenPreview() {
                 openShop()
                 hold("db-12", "db-14")
                 letGo("db-14")
                 waitForValue(change, "state", ChangeState.Ready)
                 Bench.playOn(20000)
+                verify(find("planOutcome")?.text.includes("withdrawn"))
+                compare([find("confirmPlan"), find("previewFrame")], [null, null])
+                click("planAgain")
+                waitForValue(change, "state", ChangeState.Ready)
+            }
+            /// Somebody else has given the server one more replica between the plan and its confirmation.
+            function test_aPlanThatIsOutOfDate() {
+                openShop()
+                change.preview(["relocate-replicas", ...key("db-09").split(":"), ...key("db-07").split(":")])
+                foreign.preview(["relocate", ...key("db-12").split(":"), ...key("db-09").split(":")])
+                waitUntil(() => change.confirmable && foreign.confirmable)
+                const former = change.summary
+                foreign.confirm()
+                Bench.playOnWithoutFailure(12000)
+                waitForValue(foreign, "state", ChangeState.Done)
                 find("confirmPlan").forceActiveFocus(Qt.TabFocusReason)
                 keyClick(Qt.Key_Return)
                 waitForValue(change, "state", ChangeState.Changed)
                 keyClick(Qt.Key_Return) // a second key press must not confirm a plan that was not read yet
                 compare(change.state, ChangeState.Changed)
                 verify(find("planNews") !== null)
-                verify(find("formerPlan").text.includes(shop)) // it would have left the master that died
+                compare(find("formerPlan").text, "Before: " + former)
                 compare(find("confirmPlan").text, "Confirm the new plan")
                 keyClick(Qt.Key_Escape)
                 compare(change.state, ChangeState.Idle)

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+pragma ComponentBehavior: Bound
 import QtQuick
 import Baton
 import Baton.Ui
@@ -15,6 +16,7 @@ QtObject {
     property string reason
     property bool allowsUnprotected: false
     property bool isAccepted: false ///< by the service
+    property bool isWithdrawn: false ///< one of its clusters got another master before it was confirmed
 
     readonly property bool open: verb !== ""
     readonly property bool confirmable: state === ChangeState.Ready
@@ -29,7 +31,7 @@ QtObject {
     readonly property int state: {
         if (!open)
             return ChangeState.Idle
-        if (refusal)
+        if (refusal || isWithdrawn)
             return request.refusals[0]?.reason === Refusal.NotReached ? ChangeState.Unsure : ChangeState.Refused
         if (!isAccepted)
             return request.asking ? ChangeState.Running : plan ? ChangeState.Ready : ChangeState.Planning
@@ -43,6 +45,17 @@ QtObject {
         path: change.open ? [change.verb] : []
         query: Object.assign({ plan: "1" }, change.query)
         active: change.open && !answered
+    }
+    readonly property Instantiator masters: Instantiator {
+        model: Array.from(change.plan?.clusters ?? []).map(part => part.servers[0] ?? "")
+        delegate: ServerDetails {
+            required property string modelData
+            property string clusterAtFirst
+
+            key: modelData
+            Component.onCompleted: clusterAtFirst = Session.clusterOf(key)
+            onChanged: if (change.confirmable && clusterAtFirst !== "" && cluster !== clusterAtFirst) change.isWithdrawn = true
+        }
     }
     readonly property MarkRequests request: MarkRequests { onAllDone: change.isAccepted = true }
     /// Not ServiceState.drains, whose list may be from before the confirmation.
@@ -69,7 +82,7 @@ QtObject {
     }
     function close(): void {
         verb = ""
-        isAccepted = allowsUnprotected = false
+        isAccepted = isWithdrawn = allowsUnprotected = false
         request.reset()
     }
 }

@@ -34,14 +34,14 @@ Column {
             switch (details.change.status ? ChangeState.Idle : details.change.state) {
             case ChangeState.Planning: return qsTr("Planning…")
             case ChangeState.Running: return qsTr("Running")
-            case ChangeState.Refused: return qsTr("Refused. Nothing was changed.")
+            case ChangeState.Refused: return details.change.isWithdrawn ? Changes.withdrawn() : qsTr("Refused. Nothing was changed.")
             case ChangeState.Unsure: return qsTr("The service does not report this drain now. Do not switch anything off.")
             default: return ""
             }
         }
     }
     ErrorNote { objectName: "drainError"; width: details.width; text: details.change.refusal ? Plans.refusal(details.change.refusal.reason, details.change.refusal.detail) : "" }
-    BButton { objectName: "previewAgain"; visible: Boolean(details.change.refusal); text: qsTr("Try again"); onClicked: details.change.again() }
+    BButton { objectName: "previewAgain"; visible: Boolean(details.change.refusal) || details.change.isWithdrawn; text: qsTr("Try again"); onClicked: details.change.again() }
     Consequences {
         width: details.width
         rows: !details.change.confirmable ? [] : Changes.ofDrain(details.drains ? details.change.plan : { notes: details.change.plan?.notes })

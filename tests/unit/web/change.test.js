@@ -218,3 +218,13 @@ test('a loss is not exact while more may be lost', async () => {
   assert.match(shown(), /result warning.*Transactions lost: at least 25/);
   assert.doesNotMatch(shown(), /: 25/);
 });
+
+test('a preview is withdrawn when its cluster gets another master', async () => {
+  const { change, confirmed, shown } = await begin('relocate', []);
+  for (const states of [[stateOf('shop')], [stateOf('shop'), stateOf('other')]]) change.review(states);
+  assert.equal(change.phase, 'ready');
+  change.review([{ ...stateOf('shop'), cluster: { ...cluster('shop'), ClusterName: 'new:3306' } }]);
+  await change.confirm({});
+  assert.match(shown(), /withdrawn/);
+  assert.deepEqual(confirmed(), []);
+});
