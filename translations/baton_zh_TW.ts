@@ -493,6 +493,10 @@
     <context>
         <name>Changes</name>
         <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
+        </message>
+        <message>
             <source>The topology has changed, so this preview is withdrawn. Nothing was done.</source>
             <translation>拓撲已變更，此預覽已撤回。未執行任何操作。</translation>
         </message>
@@ -1124,6 +1128,10 @@
     </context>
     <context>
         <name>DrainDetails</name>
+        <message>
+            <source>Servers: %1</source>
+            <translation>伺服器：%1</translation>
+        </message>
         <message>
             <source>done</source>
             <translation>已完成</translation>

@@ -34,8 +34,11 @@ QtObject {
         const parts = Array.from(preview?.clusters ?? [])
         const placeOf = part => parts.length > 1 ? part.cluster ?? "" : ""
         const all = preview ? Array.of(preview).concat(parts) : []
+        const danger = Phrases.verdict(preview?.danger)
+        const unprotected = Array.from(preview?.unprotected ?? []).join(", ")
         return all.filter(part => part.why).map(part => rowOf("critical", qsTr("Blocked: %1").arg(part.cluster ?? part.name), Phrases.verdict(part.why))).concat(
-            preview?.danger ? rowOf("warning", Phrases.verdict(preview.danger)) : [],
+            preview?.danger ? rowOf("warning", unprotected === "" ? danger : qsTr("%1: %2").arg(unprotected).arg(danger)) : [],
+            ...parts.map(part => Array.from(part.changes).filter(one => one.code === "drain-switchover").map(one => rowOf("warning", Phrases.verdict(one), placeOf(part)))),
             ...all.map(part => Array.from(part.notes ?? []).map(note => rowOf("warning", Phrases.verdict(note), placeOf(part)))))
     }
 

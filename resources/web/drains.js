@@ -42,6 +42,7 @@ export const drainPreview = drain => [
   ...textsOf(drain, part => part.notes).map(text => notice('warning', text)),
   ...otherDrains(drain),
   h('p.outcome', t('Baton moves its clients and replicas away, and then says whether it is safe to switch off. It keeps replicating.')),
+  drain.kind !== 'server' && h('p', t('Servers: %1', drain.clusters.flatMap(part => part.servers).join(', '))),
   moves(drain),
 ];
 

@@ -36,7 +36,7 @@ Item {
                 foresee({ clusters: [partOf({ notes: [wording("It commits alone.")] })], unprotected: ["shop-main"],
                           danger: Object.assign(wording("Not protected."), { name: replica }) })
                 find("workbench").commands.run("drain")
-                shows("afterwards", "Not protected.\nIt commits alone.")
+                shows("afterwards", "shop-main: Not protected.\nIt commits alone.")
                 find("drainReason").text = "kernel"
                 find("clusterName").text = replica
                 verify(!find("confirmPlan").enabled)
@@ -60,6 +60,25 @@ Item {
                 Bench.lose()
                 shows("drainOutcome", "Do not switch anything off.")
                 compare(find("drainResult"), null)
+            }
+            function test_thePreviewNamesClustersSwitchoversAndServers() {
+                serve(replica)
+                const switchover = { code: "drain-switchover", args: ["p1:3306", "p2:3306"], text: "Switch over from p1:3306 to p2:3306." }
+                foresee({ kind: "data-center", name: "ams", unprotected: ["pair"], danger: Object.assign(wording("Not protected."), { code: "any", name: "ams" }),
+                          clusters: [partOf({ changes: [wording("Move it.")] }),
+                                     partOf({ cluster: "pair", servers: ["p1:3306"], changes: [switchover], notes: [wording("It commits alone.")] })] })
+                find("workbench").commands.drain("data-center", "ams")
+                shows("afterwards", "pair: Not protected.\nSwitch over from p1:3306 to p2:3306.\npair\nIt commits alone.")
+                verify(!textOf("afterwards").includes("Move it."))
+                shows("drainServers", "Servers: db-07, p1")
+            }
+            function test_theBandOfADrainedDataCenterOffersItsUndrain() {
+                serve(replica)
+                report("safe", null, { kind: "data-center", name: "ams" })
+                click("band:ams")
+                shows("bandMenu:drain", "Undrain")
+                click("bandMenu:drain")
+                shows("planSentence", "Undrain data centre ams")
             }
             function test_aBlockedDrainCanBeRepeated() {
                 serve(replica)

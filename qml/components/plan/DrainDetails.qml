@@ -12,6 +12,7 @@ Column {
     required property DrainChange change
     readonly property bool drains: change.verb === "drain"
     readonly property var parts: Array.from((change.status ?? (change.confirmable && drains ? change.plan : null))?.clusters ?? [])
+    readonly property var servers: Array.from(change.plan?.clusters ?? []).reduce((all, part) => all.concat(Array.from(part.servers)), [])
 
     function linesOf(part: var): string {
         const lines = Array.from(part.changes).concat(change.status && part.why ? [part.why] : []).map(one => Format.titled(Phrases.verdict(one)))
@@ -45,6 +46,13 @@ Column {
     Consequences {
         width: details.width
         rows: !details.change.confirmable ? [] : Changes.ofDrain(details.drains ? details.change.plan : { notes: details.change.plan?.notes })
+    }
+    Remark {
+        objectName: "drainServers"
+        width: details.width
+        color: Theme.color.text
+        text: !details.change.confirmable || details.change.kind === "server" || details.servers.length === 0 ? ""
+            : Format.unbroken(qsTr("Servers: %1").arg(details.servers.map(key => Session.titleOf(key)).join(", ")))
     }
     Remark {
         width: details.width

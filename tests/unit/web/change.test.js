@@ -138,7 +138,7 @@ test('a drain is sent with allow-unprotected only if the user has accepted that'
   const part = { cluster: 'shop', servers: ['b:3306'], why: null, changes: [wording('Switch over.')], notes: [wording('It commits alone.')] };
   const preview = drain({ hash: 'one', clusters: [part], unprotected: ['shop'], danger: { ...wording('Not protected.'), name: 'b:3306' } });
   const { change, confirmed, shown } = await begin('drain', [[/plan=1/, preview], [/confirm/, drain()]]);
-  assert.match(shown(), /Not protected.*It commits alone.*Switch over.*Reason.*Accept that shop/);
+  assert.match(shown(), /Not protected.*It commits alone.*Servers: b:3306.*Switch over.*Reason.*Accept that shop/);
   await change.confirm({ ...terms, name: 'b:3306' });
   await change.confirm({ ...terms, unprotected: 'on' });
   assert.deepEqual(confirmed(), []);
