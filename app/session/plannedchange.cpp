@@ -347,7 +347,7 @@ void PlannedChange::askForUndo()
 {
     m_masters = mastersNow();
     const ApiClient *api = apiFor(*this);
-    if (!api || verb() == u"undo" || !m_plan.moves)
+    if (!api || verb() == u"undo" || !m_plan.moves || destroys())
         return;
     m_undoCall = api->ask(ApiMethod::Post, {QStringLiteral("undo"), m_operation.value(1), m_operation.value(2)},
                           [this](const ApiAnswer &answer) {

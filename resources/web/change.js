@@ -215,7 +215,7 @@ export class Change {
     const { opposite } = this.operation;
     const { failed, moves, stages } = /** @type {Plan} */ (this.preview);
     if (opposite && stages.length) this.undo = { ...this.action, kind: opposite };
-    if (this.action.kind === 'undo' || !moves?.length) return;
+    if (['undo', 'rebuild'].includes(this.action.kind) || !moves?.length) return;
     const { host, port } = failed ?? moves[0].server;
     const undo = { ...this.action, kind: 'undo', target: [host, port] };
     this.undo = await this.send(requestOf(undo, 'plan=1'), 'POST').then(() => undo, () => undefined);

@@ -44,9 +44,12 @@ export const accessText = server => (server.ReadOnly ? t('read-only') : t('writa
 export const versionText = server => server.Version.replace(/(-MariaDB).*|-log$/, '$1');
 /** @param {Instance[]} servers */
 export const sharedVersion = servers => servers.every(one => versionText(one) === versionText(servers[0])) && versionText(servers[0]);
-/** @param {Instance} server */
+/**
+ * Without an intended delay, as in the figure and the chart.
+ * @param {Instance} server
+ */
 export const lagText = server => isCurrent(server) && isReplica(server) && server.ReplicationLagSeconds.Valid
-  && durationText(server.ReplicationLagSeconds.Int64 * 1_000);
+  && durationText(Math.max(0, server.ReplicationLagSeconds.Int64 - server.SQLDelay) * 1_000);
 
 /** @param {Context} context @param {Instance[]} servers @param {boolean} fresh @param {ClusterState[]} states */
 export function serverTable(context, servers, fresh, states) {

@@ -83,7 +83,7 @@ export function topology(context, cluster, servers, state) {
       h('div.head', [
         serverLink(server.Key, name.replace(`${domain}:`, ':')),
         server.DataCenter && chip('place', server.DataCenter, `${t('Data centre')}: ${server.DataCenter}`),
-        isRoot && h('span.role', isDetached ? t('Detached') : roleText(server)),
+        isRoot && listed?.label?.code !== 'is-detached' && h('span.role', isDetached ? t('Detached') : roleText(server)),
         lagText(server) && h('span.lag', lagText(server), { title: t('Lag') }),
       ], { title: name }),
       h('div.chips', [

@@ -228,3 +228,9 @@ test('a preview is withdrawn when its cluster gets another master', async () => 
   assert.match(shown(), /withdrawn/);
   assert.deepEqual(confirmed(), []);
 });
+
+test('a rebuild cannot be undone', async () => {
+  const { change } = await begin('rebuild', []);
+  await change.confirm({});
+  assert.deepEqual([change.phase, change.undo], ['done', undefined]);
+});

@@ -191,3 +191,20 @@ test('a cluster shows its drains, calls only a safe one safe, and offers to repe
   page.responses['v2/drains'] = [drain({ state: 'ended', isInForce: false })];
   assert.doesNotMatch(await page.run(), /Drains/);
 });
+
+test('the lag of a delayed replica is what exceeds its delay, as in the figure', async () => {
+  for (const [behind, lag] of [[40, '0 s'], [3_607, '7 s']]) {
+    const delayed = server('b', 'a', { SQLDelay: 3_600, ReplicationLagSeconds: { Int64: Number(behind), Valid: true } });
+    assert.match(await open('cluster/a:3306', { 'cluster/a:3306': [server('a', ''), delayed] }).run(), new RegExp(`"class":"lag"[^[]*\\["${lag}"`));
+  }
+});
+
+test('a card says once that its server is detached', async () => {
+  const servers = [{ server: 'old:3306', state: 'warning', label: { code: 'is-detached', args: [], text: 'Detached' }, problems: [], roles: [] }];
+  const shown = await open('cluster/a:3306', {
+    'cluster/a:3306': [server('a', ''), server('old', '')], 'instance/old/3306': server('old', ''),
+    'v2/assessments': [{ ...assessment('a'), servers, detached: [{ server: 'old:3306' }] }],
+  }).run();
+  assert.doesNotMatch(shown, /"role"},"children":\["Detached/);
+  assert.match(shown, /badge warning[^[]*\["Detached/);
+});
