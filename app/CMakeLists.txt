@@ -20,7 +20,7 @@ baton_add_library(baton_console
     session/destinations.cpp session/discovery.cpp session/downloads.cpp session/downtiming.cpp session/drawingfiles.cpp
     session/languages.cpp session/markrequests.cpp
     session/plannedchange.cpp session/preferences.cpp session/recoverydossier.cpp session/serverquestion.cpp session/serverrequests.cpp
-    session/servicenodes.cpp session/servicewords.cpp session/session.cpp session/tagging.cpp
+    session/servicenodes.cpp session/session.cpp session/tagging.cpp
     state/clustersummary.cpp state/digest.cpp state/fleetstate.cpp state/statewriter.cpp state/knownplan.cpp state/reading.cpp state/reducer.cpp
     state/serverfacts.cpp state/silence.cpp state/span.cpp state/store.cpp state/words.h
   ALONE demo/demoreadiness.cpp models/foreignchange.cpp state/silence.cpp

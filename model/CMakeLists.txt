@@ -3,6 +3,9 @@
 baton_add_library(baton_model
   SOURCES
     base/clienttrouble.cpp
+    base/phrase.cpp
+    base/phrasejson.cpp
+    base/phrasetable.cpp
     topology/clusternaming.cpp
     binlog/coordinates.cpp
     gtid/divergence.cpp
@@ -66,7 +69,6 @@ baton_add_library(baton_model
     analysis/failoverbrake.cpp
     analysis/gate.cpp
     analysis/hangingwrites.cpp
-    analysis/phrase.cpp
     analysis/rules.cpp
     analysis/structure.cpp
     analysis/testimony.cpp
@@ -190,8 +192,7 @@ baton_joined(baton_assessment assessment
     assessment/replicationtrouble.cpp
     assessment/serverrules.cpp
     assessment/serververdicts.cpp
-    assessment/wantedalerts.cpp
-    assessment/wording.cpp)
+    assessment/wantedalerts.cpp)
 baton_joined(baton_drains drains
   SOURCES
     drains/drain.cpp

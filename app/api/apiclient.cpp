@@ -95,7 +95,8 @@ ApiAnswer answerOf(QNetworkReply &reply, std::chrono::milliseconds patience)
     const QByteArray body = reply.readAll();
     const QJsonValue said = QJsonDocument::fromJson('[' + body + ']').array().at(0);
     const bool bare = said.isString(); // leader-check answers "OK" or "Not leader"
-    ApiAnswer answer{ApiOutcome::Failed, bare ? said.toString() : said[u"Message"].toString(), said[u"Details"]};
+    ApiAnswer answer{ApiOutcome::Failed, bare ? Phrase(said.toString()) : phraseIn(said, QStringLiteral("Message")),
+                     said[u"Details"]};
     answer.reason = said[u"Reason"];
     answer.warning = QString::fromUtf8(reply.rawHeader("Warning")).section(u'"', 1, 1);
     if (said.isUndefined() && reply.header(QNetworkRequest::ContentTypeHeader).toString().startsWith(u"text/plain"))
@@ -105,7 +106,7 @@ ApiAnswer answerOf(QNetworkReply &reply, std::chrono::milliseconds patience)
     if (status == 200 && (said.isArray() || (isRead && said.isObject() && !said.toObject().contains(u"Code")))) {
         answer.outcome = ApiOutcome::Done;
         answer.details = said;
-    } else if ((bare ? answer.message : said[u"Code"].toString()) == u"OK") {
+    } else if ((bare ? QString(answer.message) : said[u"Code"].toString()) == u"OK") {
         answer.outcome = ApiOutcome::Done;
     } else if (status == 401 || status == 403 || answer.message == u"Unauthorized") {
         answer.outcome = ApiOutcome::Refused;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/feed/feedclient.h"
+#include "model/base/phrasejson.h"
 
 #include <QJsonValue>
 #include <QNetworkReply>
@@ -26,7 +27,7 @@ enum class ApiOutcome {
 
 struct ApiAnswer {
     ApiOutcome outcome = ApiOutcome::Failed;
-    QString message; ///< the service's own words, else a description of the answer or error; in English
+    Phrase message; ///< the service's own words, else a description of the answer or error; in English
     /// What the answer is about; some errors have it, too. The whole answer of a reading route that has no envelope.
     QJsonValue details;
     QString warning{};   ///< what a change has left undone, in English

@@ -77,15 +77,6 @@ QJsonObject DemoMessages::key(const InstanceKey &key)
     return {{QStringLiteral("Hostname"), key.host}, {QStringLiteral("Port"), key.port}};
 }
 
-QJsonArray DemoMessages::said(const Phrases &phrases)
-{
-    QJsonArray said;
-    for (const Phrase &phrase : phrases)
-        said << QJsonObject{{QStringLiteral("code"), phrase.code},
-                            {QStringLiteral("args"), QJsonArray::fromStringList(phrase.args)}};
-    return said;
-}
-
 QByteArray DemoMessages::hello() const
 {
     return compact({{QStringLiteral("type"), QStringLiteral("hello")},

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/demo/demofleet.h"
-#include "model/analysis/phrase.h"
+#include "model/base/phrasejson.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -32,7 +32,6 @@ public:
     QString timeText() const;
 
     static QJsonObject key(const InstanceKey &key);
-    static QJsonArray said(const Phrases &phrases);
     QByteArray serverJson(const Server &server) const;
 
 private:

@@ -88,8 +88,8 @@ QList<QJsonObject> demoReadiness(const DemoFleet &fleet, Mono now)
             blockers << QJsonObject{{QStringLiteral("gate"), toString(blocker.gate)},
                                     {QStringLiteral("why"), blocker.why},
                                     {QStringLiteral("remedy"), blocker.remedy},
-                                    {QStringLiteral("whySaid"), DemoMessages::said(blocker.whySaid)},
-                                    {QStringLiteral("remedySaid"), DemoMessages::said(blocker.remedySaid)}};
+                                    {QStringLiteral("whyPhrase"), phraseJson(blocker.why)},
+                                    {QStringLiteral("remedyPhrase"), phraseJson(blocker.remedy)}};
         const QJsonValue successor =
             told->successor.isValid() ? QJsonValue(DemoMessages::key(told->successor)) : QJsonValue();
         list << QJsonObject{{QStringLiteral("cluster"), group.name},

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/demo/demoscript.h"
 
-#include "model/analysis/phrase.h"
 #include "model/drains/drainreport.h"
 #include "model/planning/plan/plan.h"
 
@@ -202,13 +201,15 @@ QJsonObject DemoScript::finding(const QString &code, const QString &sentence, co
     }
     const bool proven = verdict == u"master-dead";
     const QString count = QString::number(witnesses.size());
-    const Phrases why{
-        proven ? Phrase{text("all-testify"), {count, m_master.toString(), text("IO thread connecting, error 2003")}}
-               : Phrase{text("yet-to-be-heard"), {text("1"), count, m_master.toString(), text("db-40-delayed")}}};
+    const Phrase why = proven
+        ? Phrase{text("all-testify"),
+                 {count, m_master.toString(),
+                  Phrase(text("IO thread connecting")).then(Phrase(u"error %1").arg(2003), u", ")}}
+        : Phrase{text("yet-to-be-heard"), {text("1"), count, m_master.toString(), text("db-40-delayed")}};
     QJsonObject verdictOfGate{{text("gate"), gate}, {text("retryInMs"), proven ? 0 : 300}};
     if (!proven) {
-        verdictOfGate.insert(text("why"), toText(why));
-        verdictOfGate.insert(text("whySaid"), DemoMessages::said(why));
+        verdictOfGate.insert(text("why"), why);
+        verdictOfGate.insert(text("whyPhrase"), phraseJson(why));
     }
     return {
         {text("analysis"),
@@ -220,8 +221,8 @@ QJsonObject DemoScript::finding(const QString &code, const QString &sentence, co
         {text("codes"), code},
         {text("evidence"),
          QJsonObject{{text("verdict"), verdict},
-                     {text("why"), toText(why)},
-                     {text("whySaid"), DemoMessages::said(why)},
+                     {text("why"), why},
+                     {text("whyPhrase"), phraseJson(why)},
                      {text("lostAgoMs"), inRound() - kDeathMs},
                      {text("standingMs"), proven ? QJsonValue(0) : QJsonValue()},
                      {text("witnesses"), witnesses},

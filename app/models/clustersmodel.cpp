@@ -44,7 +44,7 @@ static constexpr Role<ClusterSummary> kClusterRoles[] = {
     {"sentence", [](const C &c) -> QVariant { return c.sentence; }},
     {"gate", [](const C &c) -> QVariant { return int(c.gate); }},
     {"gateWhy", [](const C &c) -> QVariant { return c.gateWhy; }},
-    {"gateWhySaid", [](const C &c) -> QVariant { return c.gateWhySaid; }},
+    {"gateWhyPhrase", [](const C &c) -> QVariant { return c.gateWhyPhrase; }},
     {"readiness", readinessOf},
     {"statement", statementOf},
     {"worstLagSeconds", [](const C &c) { return orNull(c.worstLagSeconds); }},

@@ -33,8 +33,8 @@ static constexpr Role<Trouble> kFindingRoles[] = {
     {"gate", [](const T &t) -> QVariant { return int(t.gate); }},
     {"gateWhy", [](const T &t) -> QVariant { return t.gateWhy; }},
     {"gateRemedy", [](const T &t) -> QVariant { return t.gateRemedy; }},
-    {"gateWhySaid", [](const T &t) -> QVariant { return t.gateWhySaid; }},
-    {"gateRemedySaid", [](const T &t) -> QVariant { return t.gateRemedySaid; }},
+    {"gateWhyPhrase", [](const T &t) -> QVariant { return t.gateWhyPhrase; }},
+    {"gateRemedyPhrase", [](const T &t) -> QVariant { return t.gateRemedyPhrase; }},
     {"why", [](const T &t) -> QVariant { return t.why; }},
     {"remedy", [](const T &t) -> QVariant { return t.remedy; }},
     {"sinceMs", [](const T &t) { return orNull(t.since); }},
@@ -77,8 +77,8 @@ static Trouble withFinding(Trouble trouble, const KnownFinding &finding)
     trouble.gate = finding.gate;
     trouble.gateWhy = finding.gateWhy;
     trouble.gateRemedy = finding.gateRemedy;
-    trouble.gateWhySaid = finding.gateWhySaid;
-    trouble.gateRemedySaid = finding.gateRemedySaid;
+    trouble.gateWhyPhrase = finding.gateWhyPhrase;
+    trouble.gateRemedyPhrase = finding.gateRemedyPhrase;
     if (finding.lost)
         trouble.since = finding.lost;
     return trouble;

@@ -147,7 +147,7 @@ void ServerDetails::readFinding()
         }
         m_witnesses << QVariantMap{{QStringLiteral("key"), witness.key},
                                    {QStringLiteral("testimony"), int(witness.testimony)},
-                                   {QStringLiteral("said"), witness.said},
+                                   {QStringLiteral("said"), textForQml(witness.said)},
                                    {QStringLiteral("heardMs"), double(witness.heard)}};
     }
 }

@@ -79,10 +79,10 @@ class ServerDetails : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(int gate READ gate NOTIFY changed)
     Q_PROPERTY(QString gateWhy READ gateWhy NOTIFY changed)
     Q_PROPERTY(QString gateRemedy READ gateRemedy NOTIFY changed)
-    Q_PROPERTY(QVariantList whySaid READ whySaid NOTIFY changed)
-    Q_PROPERTY(QVariantList remedySaid READ remedySaid NOTIFY changed)
-    Q_PROPERTY(QVariantList gateWhySaid READ gateWhySaid NOTIFY changed)
-    Q_PROPERTY(QVariantList gateRemedySaid READ gateRemedySaid NOTIFY changed)
+    Q_PROPERTY(QVariant whyPhrase READ whyPhrase NOTIFY changed)
+    Q_PROPERTY(QVariant remedyPhrase READ remedyPhrase NOTIFY changed)
+    Q_PROPERTY(QVariant gateWhyPhrase READ gateWhyPhrase NOTIFY changed)
+    Q_PROPERTY(QVariant gateRemedyPhrase READ gateRemedyPhrase NOTIFY changed)
     Q_PROPERTY(QVariantList witnesses READ witnesses NOTIFY changed)
     Q_PROPERTY(QVariantList assessedProblems READ assessedProblems NOTIFY assessedProblemsChanged)
 
@@ -161,10 +161,10 @@ public:
     int gate() const { return int(m_finding.gate); }
     QString gateWhy() const { return m_finding.gateWhy; }
     QString gateRemedy() const { return m_finding.gateRemedy; }
-    QVariantList whySaid() const { return m_finding.whySaid; }
-    QVariantList remedySaid() const { return m_finding.remedySaid; }
-    QVariantList gateWhySaid() const { return m_finding.gateWhySaid; }
-    QVariantList gateRemedySaid() const { return m_finding.gateRemedySaid; }
+    QVariant whyPhrase() const { return m_finding.whyPhrase; }
+    QVariant remedyPhrase() const { return m_finding.remedyPhrase; }
+    QVariant gateWhyPhrase() const { return m_finding.gateWhyPhrase; }
+    QVariant gateRemedyPhrase() const { return m_finding.gateRemedyPhrase; }
     QVariantList witnesses() const { return m_witnesses; }
     /// Those of its cluster's assessment that name it, the most urgent first.
     QVariantList assessedProblems() const { return m_assessedProblems; }

@@ -161,7 +161,7 @@ void JobsModel::control(const QString &operation, const QString &id)
     if (!api)
         return;
     m_control = api->ask(ApiMethod::Post, {operation, id}, [this](const ApiAnswer &answer) {
-        m_controlError = answer.outcome == ApiOutcome::Done ? QString() : answer.message;
+        m_controlError = answer.outcome == ApiOutcome::Done ? Phrase() : answer.message;
         Q_EMIT controlErrorChanged();
         askSoon();
     });

@@ -51,7 +51,7 @@ void Destinations::take(const ApiAnswer &answer)
     m_message = answer.message;
     for (const QJsonValue &item : answer.details.toArray()) {
         const InstanceKey key = keyFromJson(item[u"key"]);
-        Place place{item[u"possible"].toBool(), item[u"method"].toString(), item[u"why"].toString(), {}};
+        Place place{item[u"possible"].toBool(), item[u"method"].toString(), phraseIn(item, QStringLiteral("why")), {}};
         for (const QJsonValue &part : item[u"operation"].toArray())
             place.operation << part.toVariant().toString();
         place.possible &= !place.operation.isEmpty();
@@ -70,7 +70,7 @@ QVariant Destinations::at(const QString &key) const
     return QVariantMap{{QStringLiteral("possible"), place->possible},
                        {QStringLiteral("verb"), place->operation.value(0)},
                        {QStringLiteral("method"), place->method},
-                       {QStringLiteral("why"), place->why}};
+                       {QStringLiteral("why"), textForQml(place->why)}};
 }
 
 } // namespace baton

@@ -47,7 +47,8 @@ Q_SIGNALS:
 private:
     struct Place {
         bool possible = false;
-        QString method, why;
+        QString method;
+        Phrase why;
         QStringList operation;
     };
     void take(const ApiAnswer &answer);

@@ -3,6 +3,7 @@
 #include "app/session/languages.h"
 
 #include <QCoreApplication>
+#include <QFile>
 #include <QLocale>
 #include <QQmlEngine>
 #include <QSettings>
@@ -31,6 +32,19 @@ bool isOurs(const QString &code)
 {
     return std::any_of(std::begin(kLanguages), std::end(kLanguages),
                        [&](const Language &language) { return language.code == code; });
+}
+
+/// By the first column. Empty for a language without a column.
+QHash<QString, QString> readColumn(const QString &table, const QString &language)
+{
+    QFile file(table);
+    const QStringList lines =
+        file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()).split(u'\n') : QStringList();
+    const qsizetype column = lines.value(0).split(u'\t').indexOf(language);
+    QHash<QString, QString> texts;
+    for (const QString &line : column > 0 ? lines.mid(1) : QStringList())
+        texts.insert(line.section(u'\t', 0, 0), line.section(u'\t', column, column));
+    return texts;
 }
 
 } // namespace
@@ -83,8 +97,8 @@ void Languages::use(const QString &code)
     if (!isOurs(code))
         return;
     QCoreApplication::removeTranslator(&m_translator);
-    m_serviceWords = ServiceWords::forLanguage(code);
-    m_verdicts = ServiceWords::forLanguage(code, QStringLiteral("verdicts.tsv"));
+    m_byEnglish = readColumn(QStringLiteral(":/i18n/service.tsv"), code);
+    m_byName = readColumn(QStringLiteral(":/i18n/verdicts.tsv"), code);
     // English needs a file for its plurals only; without one the texts in the sources are shown.
     if (m_translator.load(QStringLiteral(":/i18n/baton_%1.qm").arg(code)))
         QCoreApplication::installTranslator(&m_translator);

@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "app/session/servicewords.h"
-
+#include <QHash>
 #include <QObject>
 #include <QTranslator>
 #include <QVariantList>
@@ -37,11 +36,13 @@ public:
     /// Changes the language without remembering it.
     void use(const QString &code);
 
-    /// What the service says about a plan, in the current language.
-    Q_INVOKABLE QString said(const QString &english) const { return m_serviceWords.translated(english); }
-
-    /// The text of a code of an assessment, with its placeholders. In English, and for an unknown one, it returns the code.
-    Q_INVOKABLE QString verdict(const QString &code) const { return m_verdicts.translated(code); }
+    /// A fixed text of the service in the current language; any other text as it is.
+    Q_INVOKABLE QString said(const QString &english) const { return m_byEnglish.value(english, english); }
+    /// The text of a message's code, with its placeholders. Empty for a name that is unknown.
+    Q_INVOKABLE QString pattern(const QString &code) const
+    {
+        return m_byName.value(code, code.contains(u'%') ? said(code) : QString());
+    }
     /// The available language that fits best to those a system prefers (`zh-Hant-TW`, `en-GB`…), in order of preference.
     static QString bestOf(const QStringList &preferred);
 
@@ -53,7 +54,7 @@ private:
     QSettings &m_settings;
     QString m_current;
     QTranslator m_translator;
-    ServiceWords m_serviceWords{{}, {}}, m_verdicts{{}, {}};
+    QHash<QString, QString> m_byEnglish, m_byName;
 };
 
 void giveLanguages(QQmlEngine &engine, Languages &languages);

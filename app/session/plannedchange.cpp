@@ -166,13 +166,13 @@ void PlannedChange::previewUndoOf(const QString &key)
 }
 
 /// The service itself takes back moves only.
-void PlannedChange::previewOpposite(const QString &key, const QString &verb, const QString &summary)
+void PlannedChange::previewOpposite(const QString &key, const QString &verb, const Phrase &summary)
 {
     const QString opposite = oppositeOf(verb);
     if (m_state == ChangeState::Running)
         return;
     previewOn(key, opposite.isEmpty() ? QStringLiteral("undo") : opposite);
-    m_undoes = opposite.isEmpty() ? QString() : summary;
+    m_undoes = opposite.isEmpty() ? Phrase() : summary;
     Q_EMIT changed();
 }
 
@@ -352,17 +352,25 @@ void PlannedChange::askForUndo()
     m_undoCall = api->ask(ApiMethod::Post, {QStringLiteral("undo"), m_operation.value(1), m_operation.value(2)},
                           [this](const ApiAnswer &answer) {
                               m_isUndoable = answer.outcome == ApiOutcome::Done;
-                              m_undoWhy = m_isUndoable ? QString() : answer.message;
+                              m_undoWhy = m_isUndoable ? Phrase() : answer.message;
                               Q_EMIT changed();
                           },
                           {{{QStringLiteral("plan"), QStringLiteral("1")}}, kPlanningPatience});
+}
+
+QVariantList PlannedChange::warnings() const
+{
+    QVariantList list;
+    for (const Phrase &warning : m_plan.warnings)
+        list << textForQml(warning);
+    return list;
 }
 
 QVariantList PlannedChange::otherMethods() const
 {
     QVariantList list;
     for (const OtherMethod &other : m_plan.otherMethods)
-        list << QVariantMap{{QStringLiteral("method"), other.method}, {QStringLiteral("why"), other.why}};
+        list << QVariantMap{{QStringLiteral("method"), other.method}, {QStringLiteral("why"), textForQml(other.why)}};
     return list;
 }
 
@@ -381,11 +389,12 @@ QVariantMap PlannedChange::rowOf(const PlannedStep &step) const
         progress = StepProgress::Unknown;
     const MaybeMs took = reported.started && reported.ended ? MaybeMs(*reported.ended - *reported.started) : MaybeMs();
     QVariantMap row = stepMap(step);
-    row.insert({{QStringLiteral("why"), step.why},
+    row.insert({{QStringLiteral("why"), textForQml(step.why)},
                 {QStringLiteral("budgetMs"), step.budgetMs},
                 {QStringLiteral("tookMs"), orNull(took)},
                 {QStringLiteral("progress"), int(progress)},
                 {QStringLiteral("outcome"), reported.outcome},
+                {QStringLiteral("unreachable"), reported.isUnreachable},
                 {QStringLiteral("forecast"), false},
                 {QStringLiteral("noReturn"), false},
                 {QStringLiteral("isNew"), !m_former.stages.isEmpty() && !holds(m_former.steps(), step)}});
@@ -456,7 +465,7 @@ QVariantList PlannedChange::candidates() const
     for (const PlannedCandidate &one : m_plan.candidates)
         list << QVariantMap{{QStringLiteral("key"), one.key},
                             {QStringLiteral("rank"), one.rank},
-                            {QStringLiteral("why"), one.why},
+                            {QStringLiteral("why"), textForQml(one.why)},
                             {QStringLiteral("chosen"), one.isChosen}};
     return list;
 }

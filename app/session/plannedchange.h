@@ -22,8 +22,9 @@ class PlannedChange : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(QString otherKey READ otherKey NOTIFY changed)
     Q_PROPERTY(int refusal READ refusal NOTIFY changed)
     Q_PROPERTY(QString message READ message NOTIFY changed)
-    Q_PROPERTY(QString summary READ summary NOTIFY changed)
-    Q_PROPERTY(QString formerSummary READ formerSummary NOTIFY changed)
+    Q_PROPERTY(QVariant codedMessage READ codedMessage NOTIFY changed)
+    Q_PROPERTY(QVariant summary READ summary NOTIFY changed)
+    Q_PROPERTY(QVariant formerSummary READ formerSummary NOTIFY changed)
     Q_PROPERTY(QString method READ method NOTIFY changed)
     Q_PROPERTY(QVariantList otherMethods READ otherMethods NOTIFY changed)
     Q_PROPERTY(QVariantList steps READ steps NOTIFY changed)
@@ -35,20 +36,20 @@ class PlannedChange : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(double knownLoss READ knownLoss NOTIFY changed)
     Q_PROPERTY(QVariant unknownLoss READ unknownLoss NOTIFY changed)
     Q_PROPERTY(bool sent READ isSent NOTIFY changed)
-    Q_PROPERTY(QStringList warnings READ warnings NOTIFY changed)
+    Q_PROPERTY(QVariantList warnings READ warnings NOTIFY changed)
     Q_PROPERTY(QString command READ command NOTIFY changed)
     Q_PROPERTY(QString nameToType READ nameToType NOTIFY changed)
     Q_PROPERTY(QJsonValue danger READ danger NOTIFY changed)
     Q_PROPERTY(QJsonValue afterwards READ afterwards NOTIFY changed)
     Q_PROPERTY(bool destroys READ destroys NOTIFY changed)
-    Q_PROPERTY(QString undoes READ undoes NOTIFY changed)
+    Q_PROPERTY(QVariant undoes READ undoes NOTIFY changed)
     Q_PROPERTY(QVariant obstacle READ obstacle NOTIFY changed)
     Q_PROPERTY(QStringList confirmed READ confirmed NOTIFY changed)
     Q_PROPERTY(QStringList errors READ errors NOTIFY changed)
     Q_PROPERTY(QString remarks READ remarks NOTIFY changed)
     Q_PROPERTY(bool undone READ undone NOTIFY changed)
     Q_PROPERTY(bool undoable READ undoable NOTIFY changed)
-    Q_PROPERTY(QString undoWhy READ undoWhy NOTIFY changed)
+    Q_PROPERTY(QVariant undoWhy READ undoWhy NOTIFY changed)
 
 public:
     void classBegin() override {}
@@ -62,8 +63,9 @@ public:
     QString otherKey() const { return keyAt(3); }
     int refusal() const { return m_refusal; }
     QString message() const { return m_message; }
-    QString summary() const { return m_plan.summary; }
-    QString formerSummary() const { return m_former.summary; }
+    QVariant codedMessage() const { return textForQml(m_message); }
+    QVariant summary() const { return textForQml(m_plan.summary); }
+    QVariant formerSummary() const { return textForQml(m_former.summary); }
     QString method() const { return m_plan.method; }
     QVariantList otherMethods() const;
     QVariantList steps() const;
@@ -73,15 +75,15 @@ public:
     QVariantList candidates() const;
     bool replacesMaster() const;
     double knownLoss() const { return double(m_plan.knownLoss); }
-    QVariant unknownLoss() const { return m_plan.unknownLoss ? QVariant(*m_plan.unknownLoss) : QVariant(); }
+    QVariant unknownLoss() const { return m_plan.unknownLoss ? textForQml(*m_plan.unknownLoss) : QVariant(); }
     bool isSent() const { return m_isSent; }
-    QStringList warnings() const { return m_plan.warnings; }
+    QVariantList warnings() const;
     QString command() const;
     QString nameToType() const;
     QJsonValue danger() const { return m_plan.danger; }
     QJsonValue afterwards() const { return m_plan.afterwards; }
     bool destroys() const;
-    QString undoes() const { return m_undoes; }
+    QVariant undoes() const { return textForQml(m_undoes); }
     QVariant obstacle() const;
     QStringList confirmed() const { return m_confirmed; }
     QStringList errors() const { return m_run.errors; }
@@ -89,7 +91,7 @@ public:
     QString remarks() const;
     bool undone() const { return m_run.undone; }
     bool undoable() const { return m_isUndoable; }
-    QString undoWhy() const { return m_undoWhy; }
+    QVariant undoWhy() const { return textForQml(m_undoWhy); }
 
     /// Asks for the plan of an operation, as Destinations::operationTo() gives it. Not while a change runs.
     Q_INVOKABLE void preview(const QStringList &operation);
@@ -110,7 +112,7 @@ public:
     /// Asks for the plan that undoes the last change of a server.
     Q_INVOKABLE void previewUndoOf(const QString &key);
     /// The same for this change.
-    Q_INVOKABLE void undo() { previewOpposite(serverKey(), verb(), summary()); }
+    Q_INVOKABLE void undo() { previewOpposite(serverKey(), verb(), m_plan.summary); }
     /// Carries out exactly the plan that is shown. `typedName` has to equal nameToType, where there is one.
     Q_INVOKABLE void confirm(const QString &typedName = {});
     /// Forgets the change. Not while it runs.
@@ -125,7 +127,7 @@ protected:
 private:
     QString keyAt(qsizetype part) const;
     void previewSuccession(const QString &verb, const QString &key);
-    void previewOpposite(const QString &key, const QString &verb, const QString &summary);
+    void previewOpposite(const QString &key, const QString &verb, const Phrase &summary);
     void send(const QString &parameter, const QString &value, std::chrono::milliseconds patience,
               void (PlannedChange::*take)(const ApiAnswer &));
     void forget();
@@ -144,7 +146,8 @@ private:
     QStringList m_operation; ///< path parts of the API
     ui::ChangeState::Value m_state = ui::ChangeState::Idle;
     ui::Refusal::Value m_refusal = ui::Refusal::None;
-    QString m_message, m_warning;
+    Phrase m_message;
+    QString m_warning;
     QJsonValue m_reason; ///< of the last refusal or failure
     KnownPlan m_plan, m_former;
     QStringList m_before;      ///< operations and recoveries known at confirmation: none of them is this change
@@ -152,7 +155,7 @@ private:
     KnownOperation m_run;      ///< as last told by the feed; its uid is empty until then
     bool m_isRecorded = false; ///< m_run is from the record, which the feed does not overrule
     bool m_isUndoable = false;
-    QString m_undoWhy, m_undoes;
+    Phrase m_undoWhy, m_undoes;
     QStringList m_confirmed; ///< the hash of each plan that was sent to be carried out
     QStringList m_masters;   ///< the masters of the servers concerned when the undo was last asked for
 };

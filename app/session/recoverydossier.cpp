@@ -30,6 +30,7 @@ QVariantList stepsOf(const QJsonArray &steps)
                             {QStringLiteral("otherKey"), keyText(step[u"other"])},
                             {QStringLiteral("state"), step[u"state"].toString()},
                             {QStringLiteral("outcome"), step[u"outcome"].toString()},
+                            {QStringLiteral("unreachable"), step[u"unreachable"].toBool()},
                             {QStringLiteral("afterMs"), began.isValid() ? first.msecsTo(began) : 0},
                             {QStringLiteral("tookMs"), double(step[u"tookUs"].toInteger()) / 1000}};
     }

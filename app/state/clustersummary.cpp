@@ -54,7 +54,7 @@ void takeFinding(ClusterSummary &summary, const KnownFinding &finding, int &firs
     summary.sentence = finding.sentence;
     summary.gate = finding.gate;
     summary.gateWhy = finding.gateWhy;
-    summary.gateWhySaid = finding.gateWhySaid;
+    summary.gateWhyPhrase = finding.gateWhyPhrase;
 }
 
 /// A cluster takes the name of its new master before the recovery ends.
@@ -76,11 +76,8 @@ void takeAssessment(ClusterSummary &summary, const FleetState &state)
 {
     const QList<QJsonObject> problems = state.problemsOf(summary.name);
     summary.problem = problems.value(0);
-    const auto cause = std::ranges::find_if(problems, [&problems](const QJsonObject &one) {
-        return one[u"servers"][0] == problems.first()[u"servers"][0]
-            && (one[u"action"].isObject() || one[u"commands"][0].isObject());
-    });
-    summary.cause = cause == problems.cend() ? summary.problem : *cause;
+    const QJsonObject advice = state.assessments.value(summary.name).advice;
+    summary.cause = problems.contains(advice) ? advice : summary.problem;
     summary.problemCount = int(problems.size());
     summary.severity = problems.isEmpty() ? Severity::Ok : severityOf(summary.problem);
     summary.isAssessed = state.assessments.contains(summary.name);

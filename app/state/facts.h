@@ -81,7 +81,7 @@ struct ClusterSummary {
     QString code, sentence;                          ///< of that finding
     ui::Gate::Value gate = ui::Gate::None;
     QString gateWhy;
-    QVariantList gateWhySaid; ///< see KnownFinding
+    QVariant gateWhyPhrase; ///< see KnownFinding
     std::optional<KnownReadiness> readiness;
     std::optional<qint64> worstLagSeconds;
     int problemCount = 0, downtimedCount = 0, unreachableCount = 0, notReplicatingCount = 0, laggingCount = 0;

@@ -51,7 +51,7 @@ struct KnownReadiness {
     QString successorKey;
     bool ready = false;
     qint64 expectedMs = 0, worstMs = 0;
-    QVariantList blockers;   ///< `{gate, why, remedy, whySaid, remedySaid}`, as told
+    QVariantList blockers;   ///< `{gate, why, remedy, whyPhrase, remedyPhrase}`, as told
     QVariantList checks;     ///< the doctor's `{rule, severity, servers, consequence, remedy}`, worst first
     bool isBrief = false;    ///< known only from a summary, without `checks`
     QJsonObject statement{}; ///< see clusterStatement(); a service before 0.10.0 sends none
@@ -73,6 +73,7 @@ struct KnownAssessment {
     QStringList detached;        ///< servers that belong to the cluster, and are outside its tree
     QList<InstanceKey> servers;  ///< those that have a verdict
     QJsonObject figures{};       ///< as told
+    QJsonObject advice{};        ///< the problem that says what to do about the first one
 };
 
 /// 3 for `failed`, 2 for `not-ready`, 1 for the others.
@@ -81,7 +82,7 @@ int urgencyOf(const QJsonObject &problem);
 struct KnownWitness {
     QString key;
     ui::Testimony::Value testimony = ui::Testimony::Other;
-    QString said;
+    Phrase said;
     LocalMs heard = 0;
 };
 
@@ -100,7 +101,7 @@ struct KnownFinding {
     ui::Gate::Value gate = ui::Gate::None;
     QString gateWhy, gateRemedy;
     /// The four texts as the service codes them for translators: lists of `{code, args}`, empty where it does not.
-    QVariantList whySaid, remedySaid, gateWhySaid, gateRemedySaid;
+    QVariant whyPhrase, remedyPhrase, gateWhyPhrase, gateRemedyPhrase;
 
     /// The code that `sentence` is about: the analysis code, else a structure code.
     QString mainCode() const;
@@ -114,6 +115,7 @@ struct KnownStep {
     QString kind, target, why, state;
     MaybeMs started, ended;
     QString other{}, outcome{};
+    bool isUnreachable = false; ///< as expected of a dead master
 
     /// A plan that is made again numbers its steps again, so the number alone names none.
     template<typename AnyStep>

@@ -26,9 +26,12 @@ PlannedStage readStage(const QJsonValue &json)
 {
     PlannedStage stage{json[u"pointOfNoReturn"].toBool(), json[u"forecast"].toBool(), {}};
     for (const QJsonValue &step : json[u"steps"].toArray()) {
-        stage.steps << PlannedStep{step[u"id"].toInt(),         step[u"kind"].toString(),
-                                   plannedKey(step[u"target"]), plannedKey(step[u"other"]),
-                                   step[u"why"].toString(),     asMs(step[u"budgetMicroseconds"])};
+        stage.steps << PlannedStep{step[u"id"].toInt(),
+                                   step[u"kind"].toString(),
+                                   plannedKey(step[u"target"]),
+                                   plannedKey(step[u"other"]),
+                                   phraseIn(step, QStringLiteral("why")),
+                                   asMs(step[u"budgetMicroseconds"])};
     }
     return stage;
 }
@@ -41,7 +44,8 @@ QList<PlannedCandidate> readCandidates(const QJsonValue &json)
         return candidates;
     for (const QJsonValue &replica : json[u"replicas"].toArray()) {
         const QString key = plannedKey(replica[u"key"]);
-        candidates << PlannedCandidate{key, replica[u"rank"].toInt(), replica[u"why"].toString(), key == successor};
+        candidates << PlannedCandidate{key, replica[u"rank"].toInt(), phraseIn(replica, QStringLiteral("why")),
+                                       key == successor};
     }
     std::stable_sort(candidates.begin(), candidates.end(),
                      [](const PlannedCandidate &one, const PlannedCandidate &other) {
@@ -60,11 +64,18 @@ QList<PlannedStep> KnownPlan::steps() const
     return all;
 }
 
+QVariant textForQml(const Phrase &phrase)
+{
+    QJsonObject message;
+    insertPhrase(message, QStringLiteral("text"), phrase);
+    return message.size() > 1 ? QVariant(message.toVariantMap()) : QVariant(phrase);
+}
+
 KnownPlan readPlan(const QJsonValue &json)
 {
     KnownPlan plan;
     plan.cluster = json[u"clusterName"].toString();
-    plan.summary = json[u"summary"].toString();
+    plan.summary = phraseIn(json, QStringLiteral("summary"));
     plan.hash = json[u"hash"].toString();
     plan.command = json[u"command"].toString();
     plan.verb = json[u"order"][u"command"].toString();
@@ -73,16 +84,15 @@ KnownPlan readPlan(const QJsonValue &json)
     plan.isSwitch = json[u"kind"].toString() == u"change" && !plannedKey(json[u"successor"]).isEmpty();
     plan.method = json[u"method"].toString();
     for (const QJsonValue &other : json[u"otherMethods"].toArray())
-        plan.otherMethods << OtherMethod{other[u"method"].toString(), other[u"why"].toString()};
+        plan.otherMethods << OtherMethod{other[u"method"].toString(), phraseIn(other, QStringLiteral("why"))};
     if (json[u"outageMicroseconds"].isDouble())
         plan.outageMs = asMs(json[u"outageMicroseconds"]);
     plan.candidates = readCandidates(json);
     plan.oldMaster = plannedKey(json[u"failed"]);
     if (json[u"unknownLoss"].isString())
-        plan.unknownLoss = json[u"unknownLoss"].toString();
+        plan.unknownLoss = phraseIn(json, QStringLiteral("unknownLoss"));
     plan.knownLoss = json[u"knownLoss"].toInteger();
-    for (const QJsonValue &warning : json[u"warnings"].toArray())
-        plan.warnings << warning.toString();
+    plan.warnings = phrasesIn(json, QStringLiteral("warnings"));
     plan.afterwards = json[u"afterwards"];
     plan.danger = json[u"danger"];
     plan.moves = !json[u"moves"].toArray().isEmpty();

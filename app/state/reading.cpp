@@ -222,14 +222,14 @@ static void readEvidence(KnownFinding &finding, const QJsonObject &evidence, Loc
 {
     finding.why = evidence[u"why"].toString();
     finding.remedy = evidence[u"remedy"].toString();
-    finding.whySaid = evidence[u"whySaid"].toArray().toVariantList();
-    finding.remedySaid = evidence[u"remedySaid"].toArray().toVariantList();
+    finding.whyPhrase = evidence[u"whyPhrase"].toVariant();
+    finding.remedyPhrase = evidence[u"remedyPhrase"].toVariant();
     finding.lost = before(now, evidence[u"lostAgoMs"]);
     finding.standing = before(now, evidence[u"standingMs"]);
     for (const QJsonValue &item : evidence[u"witnesses"].toArray()) {
         finding.witnesses << KnownWitness{keyText(item[u"key"]),
                                           valueOf(item[u"testimony"].toString(), ui::Testimony::Other),
-                                          item[u"said"].toString(), now - item[u"ageMs"].toInteger()};
+                                          phraseIn(item, QStringLiteral("said")), now - item[u"ageMs"].toInteger()};
     }
     if (!evidence[u"gate"].isObject())
         return;
@@ -237,8 +237,8 @@ static void readEvidence(KnownFinding &finding, const QJsonObject &evidence, Loc
     finding.gate = valueOf(gate[u"gate"].toString(), ui::Gate::Other);
     finding.gateWhy = gate[u"why"].toString();
     finding.gateRemedy = gate[u"remedy"].toString();
-    finding.gateWhySaid = gate[u"whySaid"].toArray().toVariantList();
-    finding.gateRemedySaid = gate[u"remedySaid"].toArray().toVariantList();
+    finding.gateWhyPhrase = gate[u"whyPhrase"].toVariant();
+    finding.gateRemedyPhrase = gate[u"remedyPhrase"].toVariant();
 }
 
 KnownFinding FeedReader::finding(const QJsonObject &json) const
@@ -257,10 +257,10 @@ KnownFinding FeedReader::finding(const QJsonObject &json) const
         finding.gate = ui::Gate::None;
     // Every failover passes through analysis results that have no recovery of their own, such as UnreachableMaster.
     // Whether the master is replaced is in the cluster's statement.
-    const QString reason = finding.gateWhySaid.value(0).toMap().value(QStringLiteral("code")).toString();
+    const QString reason = json[u"evidence"][u"gate"][u"whySaid"][0][u"code"].toString();
     if (finding.onlyStructure() || reason == u"no-recovery") {
         finding.gateWhy.clear();
-        finding.gateWhySaid.clear();
+        finding.gateWhyPhrase.clear();
     }
     return finding;
 }
@@ -313,7 +313,8 @@ KnownStep FeedReader::step(const QJsonObject &json) const
             time(json[u"startedAt"].toString()),
             time(json[u"endedAt"].toString()),
             keyText(json[u"other"]),
-            json[u"outcome"].toString()};
+            json[u"outcome"].toString(),
+            json[u"unreachable"].toBool()};
 }
 
 KnownRecovery FeedReader::dossier(const QJsonObject &json) const

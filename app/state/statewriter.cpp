@@ -177,6 +177,7 @@ void StateWriter::putAssessment(const QJsonValue &json)
     for (const QJsonValue one : json[u"detached"].toArray())
         known.detached << one[u"server"].toString();
     known.servers = putVerdicts(json[u"cluster"].toString(), readVerdicts(json[u"servers"].toArray()));
+    known.advice = known.problems.value(json[u"advice"].toInt());
     known.figures = json[u"figures"].toObject();
     m_state.isAssessed = true;
     const QStringList before = std::exchange(m_state.assessments[json[u"cluster"].toString()], known).detached;

@@ -47,11 +47,10 @@ Finding judge(const Cluster &cluster, const Server &server, Facts facts, const A
         finding.evidence.witnesses = viewsOf(cluster, server, now);
     finding.facts = std::move(facts);
     finding.description =
-        contacted ? describe(finding.code, finding.facts) : QStringLiteral("The server has not been contacted yet.");
+        contacted ? describe(finding.code, finding.facts) : Phrase(u"The server has not been contacted yet.");
     if (finding.code == AnalysisCode::NoProblem && finding.facts.nobodyWrites && isFenced(server.marks))
-        finding.description =
-            QStringLiteral("The cluster is fenced, so no server is writable; unfence -i %1 ends that.")
-                .arg(server.key().toString());
+        finding.description = Phrase(u"The cluster is fenced, so no server is writable; unfence -i %1 ends that.")
+                                  .arg(server.key().toString());
     classify(finding);
     return finding;
 }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/codes.h"
 
+#include "model/durability/lastcommit.h"
+
 #include <array>
 
 namespace baton {
@@ -191,21 +193,17 @@ const CodeRow &rowOf(AnalysisCode code)
 }
 
 /// For servers with several masters: the masters that the finding's sentence does not mention.
-QString aboutOtherMasters(const Facts &facts)
+Phrase aboutOtherMasters(const Facts &facts)
 {
-    QString text;
+    Phrases sentences;
     if (!facts.otherMasters.isEmpty())
-        text += QStringLiteral(" It replicates from other masters too: %1.")
-                    .arg(facts.otherMasters.join(QStringLiteral(", ")));
-    if (facts.multiSourceReplicas.isEmpty())
-        return text;
-    QStringList names;
-    for (const InstanceKey &key : facts.multiSourceReplicas)
-        names << key.toString();
-    return text
-        + QStringLiteral(" Of its replicas %1 replicate from other masters too: these are not promoted, and of their "
+        sentences << Phrase(u"It replicates from other masters too: %1.").arg(facts.otherMasters.join(u", "));
+    if (!facts.multiSourceReplicas.isEmpty())
+        sentences << Phrase(
+                         u"Of its replicas %1 replicate from other masters too: these are not promoted, and of their "
                          "channels only the one to this server is moved.")
-              .arg(names.join(QStringLiteral(", ")));
+                         .arg(serverNames(facts.multiSourceReplicas));
+    return sentences.join(u" ");
 }
 
 } // namespace
@@ -245,57 +243,49 @@ bool speaksOfReplicas(AnalysisCode code)
 }
 
 /// Why the server should not take writes, or which co-master takes them too.
-static QString describeWriter(const Facts &facts)
+static Phrase describeWriter(const Facts &facts)
 {
     if (facts.otherMaster.isValid())
-        return QStringLiteral("and %1 (split brain)").arg(facts.otherMaster.toString());
+        return Phrase(u"and %1 (split brain)").arg(facts.otherMaster.toString());
     if (facts.hasHandedOver)
         return QStringLiteral("is no longer the master, and is not read-only");
     return facts.isReplaced || !facts.otherWriter.isValid()
-        ? QStringLiteral("was replaced in a recovery and is not read-only")
-        : QStringLiteral("and its co-master %1").arg(facts.otherWriter.toString());
+        ? Phrase(u"was replaced in a recovery and is not read-only")
+        : Phrase(u"and its co-master %1").arg(facts.otherWriter.toString());
 }
 
-QString describe(AnalysisCode code, const Facts &facts)
+Phrase describe(AnalysisCode code, const Facts &facts)
 {
     if (code == AnalysisCode::NoProblem && facts.nobodyWrites)
-        return QStringLiteral("No server is writable: %1 is read-only; set-writeable -i %1 ends that.")
+        return Phrase(u"No server is writable: %1 is read-only; set-writeable -i %1 ends that.")
             .arg(facts.key.toString());
     if (code == AnalysisCode::WriteableReplica && !facts.writtenSince.isEmpty())
-        return QStringLiteral(
-                   "This old master has new writes: it was writable after a restart, or an account bypassed read_only. The newest "
+        return Phrase(
+                   u"This old master has new writes: it was writable after a restart, or an account bypassed read_only. The newest "
                    "such transactions are %1, and no other server has them. A rebuild deletes them, and says first whether "
                    "it can save them: rebuild -i %2.")
             .arg(facts.writtenSince, facts.key.toString());
     if (code == AnalysisCode::DeadReplicationGroupMemberWithReplicas && facts.lastCheckValid)
-        return QStringLiteral("The server has left group %1, so its %2 replicas get no new writes.")
+        return Phrase(u"The server has left group %1, so its %2 replicas get no new writes.")
             .arg(facts.groupName, QString::number(facts.countReplicas));
     if (code == AnalysisCode::UnwritableMaster && facts.writeTrouble.text.isEmpty()) // the backend does not keep it
         return QStringLiteral("The master responds and cannot write.");
     const auto *one = std::ranges::find(kSingleReplicaTexts, code, &OneReplicaRow::code);
-    // Not QString::arg(), because a sentence may lack some of the placeholders.
-    return (facts.countReplicas == 1 && one != kSingleReplicaTexts.end() ? one->sentence : rowOf(code).sentence)
-        .toString()
-        .replace(QStringLiteral("%1"), QString::number(facts.countReplicas))
-        .replace(QStringLiteral("%2"), QString::number(facts.countValidReplicas))
-        .replace(QStringLiteral("%3"), QString::number(facts.semiSyncMasterClients))
-        .replace(QStringLiteral("%4"), QString::number(facts.semiSyncMasterWaitForReplicaCount))
-        .replace(QStringLiteral("%5"), facts.groupName)
-        .replace(QStringLiteral("%6"), facts.writeTrouble.text)
-        .replace(QStringLiteral("%7"), describeWriter(facts))
-        .replace(QStringLiteral("%8"), facts.otherWriter.toString())
-        .replace(QStringLiteral("%9"), facts.successorCluster)
-        .append(aboutOtherMasters(facts))
-        .append(facts.incompleteReplicas.isEmpty()
-                    ? QString()
-                    : QStringLiteral(" These lack transactions, and will not get them: %1.")
-                          .arg(facts.incompleteReplicas.join(QStringLiteral(", "))))
-        .append(
-            facts.aliasHolder.isEmpty()
-                ? QString()
-                : QStringLiteral(
-                      " Cluster %1 has the alias that this master suggests. Give one of them another alias: set-cluster-alias.")
-                      .arg(facts.aliasHolder));
+    Phrases sentences{
+        Phrase(facts.countReplicas == 1 && one != kSingleReplicaTexts.end() ? one->sentence : rowOf(code).sentence)
+            .arg(facts.countReplicas, facts.countValidReplicas, facts.semiSyncMasterClients,
+                 facts.semiSyncMasterWaitForReplicaCount, facts.groupName, facts.writeTrouble.text,
+                 describeWriter(facts), facts.otherWriter.toString(), facts.successorCluster),
+        aboutOtherMasters(facts)};
+    if (!facts.incompleteReplicas.isEmpty())
+        sentences
+            << Phrase(u"These lack transactions, and will not get them: %1.").arg(facts.incompleteReplicas.join(u", "));
+    if (!facts.aliasHolder.isEmpty())
+        sentences
+            << Phrase(
+                   u"Cluster %1 has the alias that this master suggests. Give one of them another alias: set-cluster-alias.")
+                   .arg(facts.aliasHolder);
+    return sentences.join(u" ");
 }
 
 QString Finding::codesText() const

@@ -18,6 +18,6 @@ bool isDetection(AnalysisCode code);
 /// Whether a finding with this code is about the replicas: it is ignored when all of them are in downtime. Upstream's list lacks two codes.
 bool speaksOfReplicas(AnalysisCode code);
 /// One sentence for a person.
-QString describe(AnalysisCode code, const Facts &facts);
+Phrase describe(AnalysisCode code, const Facts &facts);
 
 } // namespace baton

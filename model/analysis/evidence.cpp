@@ -33,28 +33,26 @@ QList<Word> keeping(const QList<Word> &words, Silence silence)
 }
 
 /// Names replicas and what each showed. Long lists are cut; Evidence::witnesses has them all.
-QString quote(const QList<Word> &words)
+Phrase quote(const QList<Word> &words)
 {
     constexpr int kShown = 3;
-    QStringList parts;
+    Phrases parts;
     for (const Word &word : words.first(std::min<qsizetype>(words.size(), kShown)))
-        parts << QStringLiteral("%1 (%2)").arg(word.witness.key.toString(), word.witness.said);
+        parts << Phrase(u"%1 (%2)").arg(word.witness.key.toString(), word.witness.said);
     if (words.size() > kShown)
-        parts << QStringLiteral("and %1 more").arg(words.size() - kShown);
+        parts << Phrase(u"and %1 more").arg(words.size() - kShown);
     return parts.join(QStringLiteral(", "));
 }
 
-Evidence conclude(Evidence evidence, EvidenceVerdict verdict, const Phrases &why, const Phrases &remedy = {})
+Evidence conclude(Evidence evidence, EvidenceVerdict verdict, const Phrase &why, const Phrase &remedy = {})
 {
     evidence.verdict = verdict;
-    evidence.why = toText(why);
-    evidence.remedy = toText(remedy);
-    evidence.whySaid = why;
-    evidence.remedySaid = remedy;
+    evidence.why = why;
+    evidence.remedy = remedy;
     return evidence;
 }
 
-Evidence concludeDead(Evidence evidence, const QList<Word> &testifying, const Phrases &why, const Loss &loss)
+Evidence concludeDead(Evidence evidence, const QList<Word> &testifying, const Phrase &why, const Loss &loss)
 {
     evidence.standingSince = loss.since;
     for (const Word &word : testifying)
@@ -63,7 +61,7 @@ Evidence concludeDead(Evidence evidence, const QList<Word> &testifying, const Ph
 }
 
 /// No testimony settles it yet: wait a little, choose a receiver to test, or tell what an operator can do.
-Evidence concludeOpen(Evidence evidence, const Cluster &cluster, const QList<Word> &words, const Phrases &why,
+Evidence concludeOpen(Evidence evidence, const Cluster &cluster, const QList<Word> &words, const Phrase &why,
                       const Loss &loss)
 {
     if (loss.now - loss.since < loss.policy.testDelay)
@@ -71,12 +69,12 @@ Evidence concludeOpen(Evidence evidence, const Cluster &cluster, const QList<Wor
     const Mono last = lastReceiverTest(words);
     if (last != kNever && loss.now - last < loss.policy.testPause) {
         return conclude(std::move(evidence), EvidenceVerdict::Unproven,
-                        why + say("test-later", {toHumanText(last + loss.policy.testPause - loss.now)}));
+                        why.then({u"test-later", {toHumanText(last + loss.policy.testPause - loss.now)}}));
     }
     evidence.receiverTest = chooseReceiverTest(cluster, words, loss);
     if (evidence.receiverTest.isValid())
         return conclude(std::move(evidence), EvidenceVerdict::Unproven, why);
-    return conclude(std::move(evidence), EvidenceVerdict::Unproven, why + say("no-test"), say("make-sure"));
+    return conclude(std::move(evidence), EvidenceVerdict::Unproven, why.then({u"no-test"}), Phrase(u"make-sure"));
 }
 
 /// Whether a replica's receiver was restarted in this loss and its failure to connect holds for the other replicas too: always if it
@@ -96,10 +94,10 @@ Evidence concludeTested(Evidence evidence, const QList<Word> &asked, const QList
     const QList<Word> unasked =
         wordsThat(asked, [&](const Word &word) { return word.replica->observation.lastComplete < end; });
     if (!unasked.isEmpty()) {
-        return conclude(std::move(evidence), EvidenceVerdict::Gathering, say("ask-after-test", {quote(unasked)}));
+        return conclude(std::move(evidence), EvidenceVerdict::Gathering, Phrase(u"ask-after-test", {quote(unasked)}));
     }
     return concludeDead(std::move(evidence), dead,
-                        say("tested", {quote(dead), QString::number(asked.size() - dead.size())}), loss);
+                        Phrase(u"tested", {quote(dead), QString::number(asked.size() - dead.size())}), loss);
 }
 
 Evidence weighAsked(Evidence evidence, const Cluster &cluster, const QList<Word> &words, const QList<Word> &asked,
@@ -108,15 +106,16 @@ Evidence weighAsked(Evidence evidence, const Cluster &cluster, const QList<Word>
     const QString master = loss.master.key().toString();
     const QList<Word> dead = saying(asked, Testimony::MasterDead);
     if (const QList<Word> late = saying(asked, Testimony::NotFresh); !late.isEmpty()) {
-        return conclude(
-            std::move(evidence), EvidenceVerdict::Gathering,
-            say("yet-to-be-heard", {QString::number(late.size()), QString::number(asked.size()), master, quote(late)}));
+        return conclude(std::move(evidence), EvidenceVerdict::Gathering,
+                        Phrase(u"yet-to-be-heard",
+                               {QString::number(late.size()), QString::number(asked.size()), master, quote(late)}));
     }
     // Replicas that lost the master at the same moment cannot hear it either, so one that failed to reconnect testifies for them.
     const QList<Word> lostToo = keeping(asked, Silence::LostToo);
     if (!dead.isEmpty() && dead.size() + lostToo.size() == asked.size()) {
         return concludeDead(std::move(evidence), dead,
-                            say("all-testify", {QString::number(asked.size()), master, quote(dead + lostToo)}), loss);
+                            Phrase(u"all-testify", {QString::number(asked.size()), master, quote(dead + lostToo)}),
+                            loss);
     }
     const bool anyListening = !keeping(asked, Silence::Listening).isEmpty();
     const QList<Word> tested =
@@ -126,7 +125,8 @@ Evidence weighAsked(Evidence evidence, const Cluster &cluster, const QList<Word>
     const QList<Word> mute = wordsThat(asked, [](const Word &word) { return word.silence != Silence::None; });
     return concludeOpen(
         std::move(evidence), cluster, words,
-        say("some-say-gone", {QString::number(dead.size()), QString::number(asked.size()), master, quote(mute)}), loss);
+        Phrase(u"some-say-gone", {QString::number(dead.size()), QString::number(asked.size()), master, quote(mute)}),
+        loss);
 }
 
 /// Replicas that cannot know have no veto: the testimony of the others is enough, if there are any.
@@ -139,12 +139,13 @@ Evidence weighAble(Evidence evidence, const Cluster &cluster, const QList<Word> 
     const QList<Word> able = wordsThat(asked, [](const Word &word) { return word.silence != Silence::Mute; });
     if (able.isEmpty()) {
         return conclude(std::move(evidence), EvidenceVerdict::Unproven,
-                        say("cannot-testify", {quote(mute), loss.master.key().toString()}), say("start-replication"));
+                        Phrase(u"cannot-testify", {quote(mute), loss.master.key().toString()}),
+                        Phrase(u"start-replication"));
     }
     Evidence weighed = weighAsked(std::move(evidence), cluster, words, able, loss);
-    const Phrases why = weighed.whySaid + say("cannot-know", {quote(mute)});
+    const Phrase why = weighed.why.then({u"cannot-know", {quote(mute)}});
     const EvidenceVerdict verdict = weighed.verdict;
-    const Phrases remedy = weighed.remedySaid;
+    const Phrase remedy = weighed.remedy;
     return conclude(std::move(weighed), verdict, why, remedy);
 }
 
@@ -155,27 +156,27 @@ Evidence weighWords(Evidence evidence, const Cluster &cluster, const QList<Word>
         // The master may have refused these receivers and died later. They wait before they try again, so make them try now.
         if (std::all_of(alive.cbegin(), alive.cend(), [](const Word &word) { return word.mayBeOld; }))
             evidence.receiverRetries = chooseReceiverRetries(alive, loss);
-        return conclude(std::move(evidence), EvidenceVerdict::MasterAlive, say("lives", {master, quote(alive)}),
-                        say("restore-connection", {master}));
+        return conclude(std::move(evidence), EvidenceVerdict::MasterAlive, Phrase(u"lives", {master, quote(alive)}),
+                        Phrase(u"restore-connection", {master}));
     }
     const QList<Word> reachable =
         wordsThat(words, [](const Word &word) { return word.witness.testimony != Testimony::Unreachable; });
     if (reachable.isEmpty()) {
         return conclude(std::move(evidence), EvidenceVerdict::NoWitness,
-                        words.isEmpty() ? say("no-replicas", {master})
-                                        : say("no-witness", {QString::number(words.size()), master}),
-                        say("check-network"));
+                        words.isEmpty() ? Phrase(u"no-replicas", {master})
+                                        : Phrase(u"no-witness", {QString::number(words.size()), master}),
+                        Phrase(u"check-own-network"));
     }
     const QList<Word> asked =
         wordsThat(reachable, [](const Word &word) { return word.witness.testimony != Testimony::Excused; });
     if (asked.isEmpty()) {
         return conclude(std::move(evidence), EvidenceVerdict::Unproven,
-                        say("witnesses-in-downtime", {QString::number(reachable.size()), master}),
-                        say("end-a-downtime"));
+                        Phrase(u"witnesses-in-downtime", {QString::number(reachable.size()), master}),
+                        Phrase(u"end-a-downtime"));
     }
     if (!loss.master.everSeen && loss.master.observation.lastAnswered == kNever) {
-        return conclude(std::move(evidence), EvidenceVerdict::Unproven, say("never-answered", {master}),
-                        say("check-name"));
+        return conclude(std::move(evidence), EvidenceVerdict::Unproven, Phrase(u"never-answered", {master}),
+                        Phrase(u"check-name"));
     }
     evidence.receiverRetries = chooseReceiverRetries(asked, loss);
     return weighAble(std::move(evidence), cluster, words, asked, loss);
@@ -191,23 +192,24 @@ std::optional<Evidence> withoutReplicas(const Server &master, Mono voidBefore, M
     evidence.lostAt = seen.failingSince;
     switch (seen.contact) {
     case Contact::Answered:
-        return conclude(std::move(evidence), EvidenceVerdict::MasterAnswers, say("answers", {name}));
+        return conclude(std::move(evidence), EvidenceVerdict::MasterAnswers, Phrase(u"answers", {name}));
     case Contact::Alive:
         if (seen.waits) {
-            return conclude(std::move(evidence), EvidenceVerdict::MasterAlive, say("waits", {name, seen.errorText}),
-                            say("end-lock", {name}));
+            return conclude(std::move(evidence), EvidenceVerdict::MasterAlive, Phrase(u"waits", {name, seen.errorText}),
+                            Phrase(u"end-lock", {name}));
         }
-        return conclude(std::move(evidence), EvidenceVerdict::MasterAlive, say("refuses", {name, seen.errorText}),
-                        say("let-in"));
-    case Contact::Never: return conclude(std::move(evidence), EvidenceVerdict::Gathering, say("not-asked", {name}));
+        return conclude(std::move(evidence), EvidenceVerdict::MasterAlive, Phrase(u"refuses", {name, seen.errorText}),
+                        Phrase(u"let-in"));
+    case Contact::Never: return conclude(std::move(evidence), EvidenceVerdict::Gathering, Phrase(u"not-asked", {name}));
     case Contact::Unreachable:
     case Contact::Hanging: break;
     }
     if (voidBefore != kNever && std::max(seen.failingSince, seen.lastSent) <= voidBefore) {
-        return conclude(std::move(evidence), EvidenceVerdict::Void, say("void", {name, toHumanText(now - voidBefore)}));
+        return conclude(std::move(evidence), EvidenceVerdict::Void,
+                        Phrase(u"void", {name, toHumanText(now - voidBefore)}));
     }
     if (seen.failingSince == kNever)
-        return conclude(std::move(evidence), EvidenceVerdict::Gathering, say("ask-again", {name}));
+        return conclude(std::move(evidence), EvidenceVerdict::Gathering, Phrase(u"ask-again", {name}));
     return std::nullopt;
 }
 
@@ -228,7 +230,7 @@ Evidence weigh(const Cluster &cluster, const InstanceKey &master, const Evidence
 {
     const ServerPtr server = cluster.find(master);
     if (!server) {
-        return conclude({}, EvidenceVerdict::Unproven, say("not-known", {master.toString(), cluster.name}));
+        return conclude({}, EvidenceVerdict::Unproven, Phrase(u"not-known", {master.toString(), cluster.name}));
     }
     if (std::optional<Evidence> settled = withoutReplicas(*server, voidBefore, now))
         return *std::move(settled);
@@ -243,7 +245,7 @@ Evidence weigh(const Cluster &cluster, const InstanceKey &master, const Evidence
     }
     evidence = weighWords(std::move(evidence), cluster, words, loss);
     if (evidence.verdict == EvidenceVerdict::MasterDead && isBeingTried(*server, policy, now))
-        return conclude(std::move(evidence), EvidenceVerdict::Gathering, say("trying-anew", {master.toString()}));
+        return conclude(std::move(evidence), EvidenceVerdict::Gathering, Phrase(u"trying-anew", {master.toString()}));
     return evidence;
 }
 

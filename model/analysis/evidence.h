@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/analysis/phrase.h"
+#include "model/base/phrase.h"
 #include "model/base/time.h"
 #include "model/topology/fleet.h"
 #include "model/topology/instancekey.h"
@@ -27,7 +27,7 @@ QString toString(Testimony testimony);
 struct Witness {
     InstanceKey key;
     Testimony testimony = Testimony::NotFresh;
-    QString said;                    ///< what it showed, in words: state, error number, time
+    Phrase said;                     ///< what it showed, in words: state, error number, time
     Duration age = Duration::zero(); ///< of the answer that this rests on
     friend bool operator==(const Witness &, const Witness &) = default;
 };
@@ -47,11 +47,10 @@ QString toString(EvidenceVerdict verdict);
 /// What speaks for and against a master's death, and how Baton could learn more.
 struct Evidence {
     EvidenceVerdict verdict = EvidenceVerdict::MasterAnswers;
-    QList<Witness> witnesses;        ///< Baton's own view of the master first, then each replica by key
-    QString why;                     ///< one sentence
-    QString remedy;                  ///< what an operator may do when this keeps Baton from a recovery; may be empty
-    Phrases whySaid{}, remedySaid{}; ///< the same as codes, for translations
-    Mono lostAt = kNever;            ///< when the master's first unanswered attempt failed
+    QList<Witness> witnesses;    ///< Baton's own view of the master first, then each replica by key
+    Phrase why;                  ///< one sentence
+    Phrase remedy;               ///< what an operator may do when this keeps Baton from a recovery; may be empty
+    Mono lostAt = kNever;        ///< when the master's first unanswered attempt failed
     Mono standingSince = kNever; ///< since when the verdict MasterDead can stand (FailureConfirmation counts from here)
     /// A replica whose receiver may be restarted to test the master; an invalid key when none may, or none is needed.
     InstanceKey receiverTest;

@@ -170,7 +170,7 @@ struct Finding {
     AnalysisCode code = AnalysisCode::NoProblem;
     int row = 0;               ///< the row of the decision table that fired, 0 for none
     QList<RowMatch> otherRows; ///< further rows that apply; they are only reported, see additionalFindings()
-    QString description;       ///< one sentence for a person
+    Phrase description;        ///< one sentence for a person
     QList<StructureCode> structure;
     bool skippableDueToDowntime = false;
     bool skippableDueToMaintenance = false;

@@ -55,37 +55,37 @@ bool needsEvidence(const Question &q)
     return !q.context.forced && !q.finding.facts.lastCheckValid && q.finding.code != AnalysisCode::UnwritableMaster;
 }
 
-GateVerdict closed(Gate gate, const Phrases &why, const Phrases &remedy = {}, Duration retryIn = Duration::zero())
+GateVerdict closed(Gate gate, const Phrase &why, const Phrase &remedy = {}, Duration retryIn = Duration::zero())
 {
-    return {gate, toText(why), toText(remedy), retryIn, why, remedy};
+    return {gate, why, remedy, retryIn};
 }
 
 GateVerdict noRecovery(const Question &q)
 {
     const QString key = q.finding.key().toString();
     if (q.finding.code == AnalysisCode::TwoWriteableMasters && q.finding.facts.otherMaster.isValid())
-        return closed(Gate::NotActionable, say("not-chosen", {key}), say("choose-master"));
+        return closed(Gate::NotActionable, Phrase(u"not-chosen", {key}), Phrase(u"keep-one-master"));
     if (q.finding.onlyTold || q.finding.code == AnalysisCode::WriteableReplica)
-        return closed(Gate::NotActionable, say("may-be-meant", {key}),
-                      say(q.finding.facts.countReplicas > 0 ? "close-master" : "close-it", {key}));
+        return closed(Gate::NotActionable, Phrase(u"may-be-meant", {key}),
+                      Phrase(q.finding.facts.countReplicas > 0 ? QStringView(u"close-master") : u"close-it", {key}));
     if (q.finding.code == AnalysisCode::TwoWriteableMasters && q.blockers.testFlag(Blocker::NoBackend))
-        return closed(Gate::NotActionable, say("not-fenced", {key}), say("restore-backend"));
+        return closed(Gate::NotActionable, Phrase(u"not-fenced", {key}), Phrase(u"restore-backend"));
     if (q.finding.code == AnalysisCode::TwoWriteableMasters)
-        return closed(Gate::NotActionable, say("make-read-only", {key}),
-                      q.finding.facts.hasHandedOver ? say("switch-back", {key}) : say("office", {key}));
+        return closed(Gate::NotActionable, Phrase(u"make-read-only", {key}),
+                      q.finding.facts.hasHandedOver ? Phrase(u"switch-back", {key}) : Phrase(u"office", {key}));
     if (q.finding.code == AnalysisCode::NoProblem && q.finding.facts.nobodyWrites)
         return closed(Gate::NotActionable,
                       q.policy.recoverNonWriteableMaster || q.finding.facts.isCoMaster
-                          ? say("not-chosen", {key})
-                          : say("not-set", {QStringLiteral("RecoverNonWriteableMaster")}),
-                      say("allow-writes", {key}));
-    const Phrases none = say("no-recovery", {toString(q.finding.code), key});
+                          ? Phrase(u"not-chosen", {key})
+                          : Phrase(u"not-set", {QStringLiteral("RecoverNonWriteableMaster")}),
+                      Phrase(u"allow-writes", {key}));
+    const Phrase none = Phrase(u"no-recovery", {toString(q.finding.code), key});
     if (q.finding.code == AnalysisCode::LockedSemiSyncReplica)
-        return closed(Gate::NotActionable, none, say("stop-waiting"));
+        return closed(Gate::NotActionable, none, Phrase(u"stop-waiting"));
     if (q.finding.code == AnalysisCode::ReplicaOfReplacedMaster)
-        return closed(Gate::NotActionable, none, say("rejoin-replica", {key}));
+        return closed(Gate::NotActionable, none, Phrase(u"rejoin-replica", {key}));
     if (q.finding.code == AnalysisCode::SeparatedServer)
-        return closed(Gate::NotActionable, none, say("take-back", {key}));
+        return closed(Gate::NotActionable, none, Phrase(u"take-back", {key}));
     return closed(Gate::NotActionable, none);
 }
 
@@ -97,12 +97,12 @@ GateVerdict marksGate(const Question &q)
     if (q.blockers.testFlag(Blocker::Downtime)) {
         const bool own = q.finding.facts.isDowntimed;
         return closed(Gate::Downtimed,
-                      own ? say("in-downtime", {key, toSqlText(q.finding.facts.downtimeEnd)})
-                          : say("replicas-in-downtime", {QString::number(q.finding.facts.countReplicas), key}),
-                      say("end-downtime"));
+                      own ? Phrase(u"in-downtime", {key, toSqlText(q.finding.facts.downtimeEnd)})
+                          : Phrase(u"replicas-in-downtime", {QString::number(q.finding.facts.countReplicas), key}),
+                      Phrase(u"end-downtime"));
     }
     if (q.blockers.testFlag(Blocker::Maintenance)) {
-        return closed(Gate::InMaintenance, say("in-maintenance", {key}), say("end-maintenance"));
+        return closed(Gate::InMaintenance, Phrase(u"in-maintenance", {key}), Phrase(u"end-maintenance"));
     }
     return {};
 }
@@ -111,13 +111,13 @@ GateVerdict serviceGate(const Question &q)
 {
     // This comes first: while the backend is away no lease is renewed, and it is not known which node leads.
     if (q.blockers.testFlag(Blocker::NoBackend))
-        return closed(Gate::BackendUnavailable, say("backend-away"), say("restore-backend"));
+        return closed(Gate::BackendUnavailable, Phrase(u"backend-away"), Phrase(u"restore-backend"));
     if (q.blockers.testFlag(Blocker::NotLeader))
         return q.context.noQuorum.isEmpty()
-            ? closed(Gate::NotLeader, say("not-leader"))
-            : closed(Gate::NotLeader, say("no-quorum", {q.context.noQuorum}), say("restore-quorum"));
+            ? closed(Gate::NotLeader, Phrase(u"not-leader"))
+            : closed(Gate::NotLeader, Phrase(u"no-raft-quorum", {q.context.noQuorum}), Phrase(u"restore-quorum"));
     if (q.blockers.testFlag(Blocker::GlobalSwitch))
-        return closed(Gate::GloballyDisabled, say("disabled"), say("enable"));
+        return closed(Gate::GloballyDisabled, Phrase(u"disabled"), Phrase(u"enable"));
     return {};
 }
 
@@ -145,8 +145,8 @@ GateVerdict filterGate(const Question &q)
         return {};
     const QString setting = intermediate ? QStringLiteral("RecoverIntermediateMasterClusterFilters")
                                          : QStringLiteral("RecoverMasterClusterFilters");
-    return closed(Gate::FilteredOut, say("not-named", {setting, facts.clusterName, facts.clusterAlias}),
-                  say("name-it", {setting, facts.key.toString()}));
+    return closed(Gate::FilteredOut, Phrase(u"not-named", {setting, facts.clusterName, facts.clusterAlias}),
+                  Phrase(u"name-it", {setting, facts.key.toString()}));
 }
 
 /// Shadow mode (--noop) restarts no receiver, so evidence that needs a receiver test stays incomplete.
@@ -157,7 +157,7 @@ GateVerdict shadowTestGate(const Evidence &evidence)
     QStringList names;
     for (const InstanceKey &receiver : receivers)
         names.append(receiver.toString());
-    return closed(Gate::ShadowMode, say("noop-test", {names.join(QStringLiteral(", "))}));
+    return closed(Gate::ShadowMode, Phrase(u"noop-test", {names.join(QStringLiteral(", "))}));
 }
 
 /// What a server says of itself may hold for a moment only (a switch by another tool, a restart, a network failure): wait until it lasts.
@@ -175,7 +175,7 @@ GateVerdict patienceGate(const Question &q)
     const bool isSettled = facts.staleBinlogCoordinates || stands >= patience;
     if (q.context.forced || isSettled || !q.finding.actionable)
         return {};
-    return closed(Gate::Confirming, say("settling", {toHumanText(stands), toHumanText(patience)}), {},
+    return closed(Gate::Confirming, Phrase(u"settling", {toHumanText(stands), toHumanText(patience)}), {},
                   patience - stands);
 }
 
@@ -185,7 +185,7 @@ GateVerdict fenceGate(const Question &q)
     const Mono since = q.finding.evidence.standingSince;
     if (!awaitsFence(q.finding, q.policy, q.now) || q.context.nodesHeard >= since)
         return {};
-    return closed(Gate::Confirming, say("site-closes", {q.finding.key().toString(), toHumanText(kFenceWait)}), {},
+    return closed(Gate::Confirming, Phrase(u"site-closes", {q.finding.key().toString(), toHumanText(kFenceWait)}), {},
                   since + kFenceWait - q.now);
 }
 
@@ -198,39 +198,38 @@ GateVerdict evidenceGate(const Question &q)
         if (q.policy.noop && evidence.asksForTests())
             return shadowTestGate(evidence);
         if (evidence.why.isEmpty())
-            return closed(Gate::EvidenceLacking, say("nobody-asked", {q.finding.key().toString()}));
-        return {Gate::EvidenceLacking, evidence.why,     evidence.remedy,
-                Duration::zero(),      evidence.whySaid, evidence.remedySaid};
+            return closed(Gate::EvidenceLacking, Phrase(u"nobody-asked", {q.finding.key().toString()}));
+        return {Gate::EvidenceLacking, evidence.why, evidence.remedy};
     }
     if (const Duration left = silenceLeft(q.finding, q.policy, q.now); left > Duration::zero()) {
         const QString setting = q.finding.facts.isLossless ? QStringLiteral("SilentLosslessMasterWaitMilliseconds")
                                                            : QStringLiteral("SilentMasterWaitMilliseconds");
-        return closed(Gate::Confirming, say("may-be-stalled", {q.finding.key().toString(), toHumanText(left), setting}),
-                      {}, left);
+        return closed(Gate::Confirming,
+                      Phrase(u"may-be-stalled", {q.finding.key().toString(), toHumanText(left), setting}), {}, left);
     }
     if (const Duration left = evidence.lostAt + kRestartingReplicaWait - q.now;
         q.finding.facts.awaitedReplica.isValid() && left > Duration::zero())
         return closed(Gate::Confirming,
-                      say("replica-restarts", {q.finding.facts.awaitedReplica.toString(), toHumanText(left)}), {},
+                      Phrase(u"replica-restarts", {q.finding.facts.awaitedReplica.toString(), toHumanText(left)}), {},
                       left);
     const Mono ready = evidence.standingSince + q.policy.failureConfirmation;
     if (q.now >= ready)
         return fenceGate(q);
     return closed(Gate::Confirming,
-                  say("not-standing",
-                      {toHumanText(std::max(q.now - evidence.standingSince, Duration::zero())),
-                       toHumanText(q.policy.failureConfirmation)}),
+                  Phrase(u"not-standing",
+                         {toHumanText(std::max(q.now - evidence.standingSince, Duration::zero())),
+                          toHumanText(q.policy.failureConfirmation)}),
                   {}, ready - q.now);
 }
 
 /// How to release waiting commits when no replica can be brought back, and at which price.
-Phrases emergencyExit(const Facts &facts)
+Phrase emergencyExit(const Facts &facts)
 {
     if (facts.hasRestoredRecord)
-        return say("verify-restored") + say("semi-sync-off");
+        return Phrase(u"verify-restored").then({u"semi-sync-off"});
     if (facts.durability == DurabilityPolicy::Strict)
-        return say("leave-strict");
-    return facts.durability == DurabilityPolicy::Lossless ? say("goes-alone") : say("semi-sync-off");
+        return Phrase(u"leave-strict");
+    return facts.durability == DurabilityPolicy::Lossless ? Phrase(u"goes-alone") : Phrase(u"semi-sync-off");
 }
 
 /// The recovery only enables semi-sync on replicas that replicate. Under a durability policy Baton does that anyway.
@@ -242,13 +241,13 @@ GateVerdict lockedGate(const Question &q)
     if (facts.durability == DurabilityPolicy::Unmanaged && hasSpare) {
         const QString setting = QStringLiteral("RecoverLockedSemiSyncMaster");
         return isAllowed ? GateVerdict{}
-                         : closed(Gate::NotActionable, say("not-set", {setting}), say("set-it", {setting}));
+                         : closed(Gate::NotActionable, Phrase(u"not-set", {setting}), Phrase(u"set-it", {setting}));
     }
-    const Phrases start = facts.replicas.isEmpty() || hasSpare ? say("start-acknowledging")
-                                                               : say("start-one-of", {serverNames(facts.replicas)});
+    const Phrase start = facts.replicas.isEmpty() || hasSpare ? Phrase(u"start-acknowledging")
+                                                              : Phrase(u"start-one-of", {serverNames(facts.replicas)});
     const bool lacksOnlyReplicas = isAllowed && facts.durability == DurabilityPolicy::Unmanaged;
     return closed(lacksOnlyReplicas ? Gate::NoCandidate : Gate::NotActionable,
-                  say("unacknowledged", {q.finding.key().toString()}), start + emergencyExit(facts));
+                  Phrase(u"unacknowledged", {q.finding.key().toString()}), start.then(emergencyExit(facts)));
 }
 
 /// A master that cannot write is replaced only if another server could write, and if the operator has set after how long.
@@ -257,16 +256,16 @@ GateVerdict unwritableGate(const Question &q)
     const WriteTrouble &trouble = q.finding.facts.writeTrouble;
     const QString key = q.finding.key().toString();
     if (q.finding.facts.topologyKind != TopologyKind::Asynchronous)
-        return closed(Gate::NotActionable, say("group-decides", {key}));
+        return closed(Gate::NotActionable, Phrase(u"group-decides", {key}));
     if (trouble.hindrance == WriteHindrance::Lock)
-        return closed(Gate::NotActionable, say("locked", {key}), say("end-lock", {key}));
+        return closed(Gate::NotActionable, Phrase(u"locked", {key}), Phrase(u"end-lock", {key}));
     if (trouble.hindrance == WriteHindrance::Acknowledgement)
-        return closed(Gate::NotActionable, say("unacknowledged", {key}),
-                      say("start-acknowledging") + emergencyExit(q.finding.facts));
+        return closed(Gate::NotActionable, Phrase(u"unacknowledged", {key}),
+                      Phrase(u"start-acknowledging").then(emergencyExit(q.finding.facts)));
     const QString setting = QStringLiteral("RecoverUnwritableMasterAfterSeconds");
     return q.policy.recoverUnwritableAfter > Duration::zero() || q.context.forced
         ? GateVerdict{}
-        : closed(Gate::NotActionable, say("not-set", {setting}), say("set-seconds", {setting, key}));
+        : closed(Gate::NotActionable, Phrase(u"not-set", {setting}), Phrase(u"set-seconds", {setting, key}));
 }
 
 /// Comes after the evidence gate, so that missing evidence is told before a recovery that is switched off or does not exist.
@@ -283,7 +282,7 @@ GateVerdict historyGate(const Question &q)
 {
     const QString key = q.finding.key().toString();
     if (q.context.inProgress)
-        return closed(Gate::RecoveryInProgress, say("recovery-running", {key}));
+        return closed(Gate::RecoveryInProgress, Phrase(u"recovery-running", {key}));
     if (q.context.blockingUid.isEmpty() || q.context.forced)
         return {};
     return blockedBy(q.context.blockingUid, q.finding.facts.clusterName, q.context.blockLeft);
@@ -293,7 +292,7 @@ GateVerdict shadowGate(const Question &q)
 {
     if (!q.blockers.testFlag(Blocker::ShadowMode))
         return {};
-    return closed(Gate::ShadowMode, say("noop"));
+    return closed(Gate::ShadowMode, Phrase(u"noop"));
 }
 
 struct GateName {
@@ -323,22 +322,22 @@ constexpr std::array kGateNames{
 
 GateVerdict blockedBy(const QString &uid, const QString &clusterName, Duration left)
 {
-    return closed(Gate::AntiFlapping, say("recovered-lately", {uid, clusterName, toHumanText(left)}),
-                  say("acknowledge"), left);
+    return closed(Gate::AntiFlapping, Phrase(u"recovered-lately", {uid, clusterName, toHumanText(left)}),
+                  Phrase(u"acknowledge"), left);
 }
 
 GateVerdict pausedBy(const FailoverPause &pause, const QString &cluster)
 {
     return closed(Gate::Paused,
-                  pause.end == Wall{} ? say("paused", {pause.owner, pause.reason})
-                                      : say("paused-until", {pause.owner, pause.reason, toSqlText(pause.end)}),
-                  say("resume", {cluster}));
+                  pause.end == Wall{} ? Phrase(u"paused", {pause.owner, pause.reason})
+                                      : Phrase(u"paused-until", {pause.owner, pause.reason, toSqlText(pause.end)}),
+                  Phrase(u"resume", {cluster}));
 }
 
 GateVerdict brakedBy(const FailoverBrake &brake, const QString &cluster)
 {
-    return closed(Gate::Braked, say("braked", {toSqlText(brake.since), QString::number(brake.failedMasters)}),
-                  say("release-brake", {cluster}));
+    return closed(Gate::Braked, Phrase(u"braked", {toSqlText(brake.since), QString::number(brake.failedMasters)}),
+                  Phrase(u"release-brake", {cluster}));
 }
 
 Duration silenceLeft(const Finding &finding, const Policy &policy, Mono now)

@@ -4,7 +4,7 @@
 
 #include "model/analysis/failoverbrake.h"
 #include "model/analysis/finding.h"
-#include "model/analysis/phrase.h"
+#include "model/base/phrase.h"
 #include "model/base/time.h"
 #include "model/topology/policy.h"
 
@@ -36,17 +36,16 @@ QString toString(Gate gate);
 
 struct GateVerdict {
     Gate gate = Gate::Open;
-    QString why;                         ///< one sentence; names the setting or the mark that decided
-    QString remedy;                      ///< what a person may do; may be empty
+    Phrase why;                          ///< one sentence; names the setting or the mark that decided
+    Phrase remedy;                       ///< what a person may do; may be empty
     Duration retryIn = Duration::zero(); ///< after this time the answer may be another one; zero: unknown
-    Phrases whySaid{}, remedySaid{};     ///< the same as codes, for translations; empty where there is no code for it
-    ReasonCode reason{};                 ///< of a planner's refusal
+    Phrase reason{};                     ///< of a planner's refusal
     bool open() const { return gate == Gate::Open; }
 };
 
 inline GateVerdict refusedByPlanner(const Error &refusal)
 {
-    return {Gate::NoCandidate, refusal.message, {}, {}, {}, {}, refusal.reason};
+    return {Gate::NoCandidate, refusal.message, {}, {}, refusal.reason};
 }
 
 /// A finding, and whether the gate lets it be recovered.

@@ -37,16 +37,16 @@ size_t rankOf(const QString &state)
     return size_t(row - kStates.begin());
 }
 
-QString textOf(WriteHindrance hindrance, const QString &state)
+Phrase textOf(WriteHindrance hindrance, const QString &state)
 {
     switch (hindrance) {
     case WriteHindrance::Acknowledgement: return QStringLiteral("no replica acknowledges its commits");
-    case WriteHindrance::Lock: return QStringLiteral("a session has locked all tables (state: %1)").arg(state);
+    case WriteHindrance::Lock: return Phrase(u"a session has locked all tables (state: %1)").arg(state);
     default: break;
     }
     return state.contains(QStringView(u"free space"))
-        ? QStringLiteral("its disk is full (state: %1)").arg(state)
-        : QStringLiteral("commits do not end; its disk may be full or hang (state: %1)").arg(state);
+        ? Phrase(u"its disk is full (state: %1)").arg(state)
+        : Phrase(u"commits do not end; its disk may be full or hang (state: %1)").arg(state);
 }
 
 } // namespace

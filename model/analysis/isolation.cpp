@@ -78,7 +78,7 @@ bool awaitsReopening(const Server &master)
     return master.instance.readOnly && !isLostInRecovery(master.marks) && (master.depth == 0 || master.isCoMaster);
 }
 
-QString whyStaysClosed(const ClosedMaster &closed, const Cluster &cluster)
+Phrase whyStaysClosed(const ClosedMaster &closed, const Cluster &cluster)
 {
     for (const ServerPtr &server : cluster.servers) {
         const Instance &instance = server->instance;
@@ -89,7 +89,7 @@ QString whyStaysClosed(const ClosedMaster &closed, const Cluster &cluster)
                 return u"it has written since it was made read-only"_s;
         } else if (!instance.readOnly
                    && (server->isCoMaster || instance.replication.ioThread == ThreadState::Stopped)) {
-            return u"%1 accepts writes"_s.arg(server->key().toString());
+            return Phrase(u"%1 accepts writes").arg(server->key().toString());
         }
     }
     return digestOfOthers(cluster, closed.key) == closed.others

@@ -42,6 +42,6 @@ QList<InstanceKey> lostWitnesses(const Cluster &cluster, const InstanceKey &mast
 bool awaitsReopening(const Server &master);
 
 /// For the leader, of a master that awaitsReopening(): why it must not take writes again; empty when it may.
-QString whyStaysClosed(const ClosedMaster &closed, const Cluster &cluster);
+Phrase whyStaysClosed(const ClosedMaster &closed, const Cluster &cluster);
 
 } // namespace baton

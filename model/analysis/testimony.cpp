@@ -15,9 +15,9 @@ namespace {
 
 using Silence = Word::Silence;
 
-QString ago(Mono at, const Loss &loss)
+Phrase ago(Mono at, const Loss &loss)
 {
-    return QStringLiteral("%1 ago").arg(toHumanText(loss.now > at ? loss.now - at : Duration::zero()));
+    return Phrase(u"%1 ago").arg(toHumanText(loss.now > at ? loss.now - at : Duration::zero()));
 }
 
 const Replication &linkOf(const Server &server)
@@ -28,12 +28,12 @@ const Replication &linkOf(const Server &server)
 QString stateText(ThreadState state)
 {
     switch (state) {
-    case ThreadState::Running: return QStringLiteral("running");
-    case ThreadState::Other: return QStringLiteral("connecting");
-    case ThreadState::Stopped: return QStringLiteral("stopped");
+    case ThreadState::Running: return QStringLiteral("IO thread running");
+    case ThreadState::Other: return QStringLiteral("IO thread connecting");
+    case ThreadState::Stopped: return QStringLiteral("IO thread stopped");
     case ThreadState::None: break;
     }
-    return QStringLiteral("absent");
+    return QStringLiteral("IO thread absent");
 }
 
 /// Whether its receiver was restarted in this loss and has not connected (yet).
@@ -113,21 +113,21 @@ bool isOfThisLoss(const Server &replica, const Loss &loss)
         || (age && seen.lastComplete - std::chrono::seconds(*age) - 1s >= loss.since);
 }
 
-Word say(Word word, Testimony testimony, const QString &said)
+Word say(Word word, Testimony testimony, const Phrase &said)
 {
     word.witness.testimony = testimony;
     word.witness.said = said;
     return word;
 }
 
-Word dead(Word word, const QString &said, Mono since, bool byTest)
+Word dead(Word word, const Phrase &said, Mono since, bool byTest)
 {
     word.standsSince = since;
     word.byTest = byTest;
     return say(std::move(word), Testimony::MasterDead, said);
 }
 
-Word silent(Word word, Silence silence, const QString &said)
+Word silent(Word word, Silence silence, const Phrase &said)
 {
     word.silence = silence;
     return say(std::move(word), silence == Silence::Listening ? Testimony::Silent : Testimony::NoTestimony, said);
@@ -148,25 +148,28 @@ Word wordOfTest(Word word, const Loss &loss)
     const Replication &link = linkOf(replica);
     const Mono restarted = replica.observation.receiverTested;
     const Mono end = restarted + patienceOfTest(replica, loss);
-    const QString restartedText =
-        QStringLiteral("%1; restarted %2 to test the master").arg(receiverText(replica), ago(restarted, loss));
+    const Phrase restartedText =
+        Phrase(u"%1; restarted %2 to test the master").arg(receiverText(replica), ago(restarted, loss));
     const bool wasConnected = replica.observation.testedWhileConnected;
     // A failure to connect that is newer than the restart is testimony at once, before testPatience is over.
     const Mono errorSeen = replica.observation.ioErrorFirstSeen;
     if (link.ioThread != ThreadState::Running && hasFailedToConnect(replica, loss) && errorSeen > restarted)
-        return dead(std::move(word), restartedText + QStringLiteral(", and could not connect"), errorSeen,
+        return dead(std::move(word), restartedText.then(QStringLiteral("and could not connect"), u", "), errorSeen,
                     wasConnected);
     if (replica.observation.lastComplete < end)
-        return say(std::move(word), Testimony::NotFresh, restartedText + QStringLiteral(", waiting for the result"));
+        return say(std::move(word), Testimony::NotFresh,
+                   restartedText.then(QStringLiteral("waiting for the result"), u", "));
     if (isWordOfMaster(link.lastIoErrno))
         return say(std::move(word), Testimony::MasterAlive,
-                   restartedText + QStringLiteral(", and the master responded to it"));
+                   restartedText.then(QStringLiteral("and the master responded to it"), u", "));
     const bool failed =
         link.lastIoErrno == 0 || hasFailedToConnect(replica, loss) || isLostConnection(link.lastIoErrno);
     if (link.ioThread == ThreadState::Other && failed)
-        return dead(std::move(word), restartedText + QStringLiteral(", and did not connect"), end, wasConnected);
+        return dead(std::move(word), restartedText.then(QStringLiteral("and did not connect"), u", "), end,
+                    wasConnected);
     if (link.ioThread == ThreadState::Stopped && hasFailedToConnect(replica, loss))
-        return dead(std::move(word), restartedText + QStringLiteral(", and gave up connecting"), end, wasConnected);
+        return dead(std::move(word), restartedText.then(QStringLiteral("and gave up connecting"), u", "), end,
+                    wasConnected);
     if (link.ioThread == ThreadState::Running)
         return silent(std::move(word), Silence::Listening, restartedText);
     return silent(std::move(word), link.ioThread == ThreadState::Stopped ? Silence::Mute : Silence::Cut, restartedText);
@@ -188,36 +191,35 @@ Word wordOfError(Word word, const Loss &loss)
 {
     const Server &replica = *word.replica;
     const Replication &link = linkOf(replica);
-    const QString text = receiverText(replica);
-    const QString first = replica.observation.ioErrorFirstSeen == kNever
-        ? QString()
-        : QStringLiteral(", first seen %1").arg(ago(replica.observation.ioErrorFirstSeen, loss));
+    const Phrase text = replica.observation.ioErrorFirstSeen == kNever
+        ? receiverText(replica)
+        : Phrase(u"%1, first seen %2").arg(receiverText(replica), ago(replica.observation.ioErrorFirstSeen, loss));
     if (isLostConnection(link.lastIoErrno) && isFreshError(replica, loss) && forgetsOnRestart(replica.instance))
         return silent(std::move(word), Silence::LostToo,
-                      text + first + QStringLiteral("; it has relay logs to apply and is not made to try again"));
+                      text.then(QStringLiteral("it has relay logs to apply and is not made to try again")));
     // A receiver that has given up does not try again, so it will never know.
     const Silence silence = link.ioThread == ThreadState::Stopped ? Silence::Mute : Silence::Cut;
     if (isConnectError(link.lastIoErrno) && !hasFailedToConnect(replica, loss))
         return silent(std::move(word), Silence::Mute,
-                      text + first + QStringLiteral(": it cannot try to reach the master"));
+                      text.then(QStringLiteral("it cannot try to reach the master"), u": "));
     if (isConnectError(link.lastIoErrno) || isWordOfMaster(link.lastIoErrno))
         return silent(
             std::move(word), silence,
-            text + first + QStringLiteral("; this error is older than the failure of the master, or has no timestamp"));
-    return silent(std::move(word), silence, text + first + QStringLiteral(": says nothing about the master"));
+            text.then(QStringLiteral("this error is older than the failure of the master, or has no timestamp")));
+    return silent(std::move(word), silence, text.then(QStringLiteral("says nothing about the master"), u": "));
 }
 
 /// The testimony of a receiver that is stopped without an error. One that is just being restarted looks the same for a moment, so wait.
 Word wordOfStopped(Word word, const Loss &loss)
 {
-    const QString text = receiverText(*word.replica);
+    const Phrase text = receiverText(*word.replica);
     const Mono stopped = word.replica->observation.ioStoppedSeen;
     if (stopped != kNever && loss.now - stopped < loss.policy.testPatience)
-        return say(std::move(word), Testimony::NotFresh, text + QStringLiteral(" a moment ago"));
+        return say(std::move(word), Testimony::NotFresh, text.then(QStringLiteral("a moment ago"), u" "));
     if (const PendingRepair *repair = threadRepairOf(*word.replica); repair && repair->startsIoThread)
         return silent(std::move(word), Silence::Mute,
-                      text + QStringLiteral(": Baton stopped it, and has yet to start it"));
-    return silent(std::move(word), Silence::Mute, text + QStringLiteral(": somebody stopped it"));
+                      text.then(QStringLiteral("Baton stopped it, and has yet to start it"), u": "));
+    return silent(std::move(word), Silence::Mute, text.then(QStringLiteral("somebody stopped it"), u": "));
 }
 
 /// The testimony of a replica that was probed since the loss.
@@ -228,30 +230,30 @@ Word freshWord(Word word, const Loss &loss)
     const Observation &seen = replica.observation;
     const bool running = link.ioThread == ThreadState::Running;
     if (running && replica.instance.isStalled())
-        return silent(std::move(word), Silence::Mute,
-                      receiverText(replica) + QStringLiteral(", but no transactions were arriving before the loss"));
+        return silent(
+            std::move(word), Silence::Mute,
+            receiverText(replica).then(QStringLiteral("but no transactions were arriving before the loss"), u", "));
     if (isOpenTest(replica, loss))
         return wordOfTest(std::move(word), loss);
     if (!running && hasFailedToConnect(replica, loss) && isFreshError(replica, loss)) {
-        const QString said =
-            QStringLiteral("%1, first seen %2").arg(receiverText(replica), ago(seen.ioErrorFirstSeen, loss));
+        const Phrase said = Phrase(u"%1, first seen %2").arg(receiverText(replica), ago(seen.ioErrorFirstSeen, loss));
         return dead(std::move(word), said, seen.ioErrorFirstSeen, false);
     }
     if (!running && isWordOfMaster(link.lastIoErrno) && seen.ioErrorFirstSeen > loss.master.observation.lastAnswered
         && seen.ioErrorFirstSeen > loss.voidBefore && loss.now - seen.ioErrorFirstSeen <= loss.policy.lifeLasts) {
         word.mayBeOld = !isOfThisLoss(replica, loss);
         return say(std::move(word), Testimony::MasterAlive,
-                   QStringLiteral("%1: only a running master says that").arg(receiverText(replica)));
+                   Phrase(u"%1: only a running master says that").arg(receiverText(replica)));
     }
     if (const Mono sign = lifeSign(replica, loss); sign != kNever)
         return say(std::move(word), Testimony::MasterAlive,
-                   QStringLiteral("%1, received from the master %2").arg(receiverText(replica), ago(sign, loss)));
+                   Phrase(u"%1, received from the master %2").arg(receiverText(replica), ago(sign, loss)));
     if (running)
         return silent(std::move(word), Silence::Listening,
-                      receiverText(replica) + QStringLiteral(", received nothing since the loss"));
+                      receiverText(replica).then(QStringLiteral("received nothing since the loss"), u", "));
     if (link.ioThread == ThreadState::Other && link.lastIoErrno == 0)
         return silent(std::move(word), Silence::Listening,
-                      receiverText(replica) + QStringLiteral(", no response and no error yet"));
+                      receiverText(replica).then(QStringLiteral("no response and no error yet"), u", "));
     if (link.lastIoErrno == 0)
         return wordOfStopped(std::move(word), loss);
     return wordOfError(std::move(word), loss);
@@ -263,23 +265,22 @@ Word askedWord(Word word, const Loss &loss)
     switch (seen.contact) {
     case Contact::Never: return say(std::move(word), Testimony::NotFresh, QStringLiteral("has not been asked yet"));
     case Contact::Unreachable:
-        return say(std::move(word), Testimony::Unreachable, QStringLiteral("does not respond: %1").arg(seen.errorText));
+        return say(std::move(word), Testimony::Unreachable, Phrase(u"does not respond: %1").arg(seen.errorText));
     case Contact::Hanging:
         // A witness that is merely slow must still count.
         if (seen.failingSince != kNever
             && loss.now - seen.failingSince < loss.policy.testPatience + kLoginRoundTrips * seen.roundTrip)
             return say(std::move(word), Testimony::NotFresh, QStringLiteral("has not responded yet"));
-        return say(std::move(word), Testimony::Unreachable, QStringLiteral("does not respond: %1").arg(seen.errorText));
+        return say(std::move(word), Testimony::Unreachable, Phrase(u"does not respond: %1").arg(seen.errorText));
     case Contact::Alive:
         return silent(std::move(word), Silence::Mute,
-                      (seen.waits ? QStringLiteral("is up, but a query hangs: %1")
-                                  : QStringLiteral("is up, but refuses Baton: %1"))
+                      (seen.waits ? Phrase(u"is up, but a query hangs: %1") : Phrase(u"is up, but refuses Baton: %1"))
                           .arg(seen.errorText));
     case Contact::Answered: break;
     }
     if (seen.partial && seen.lastSent >= loss.since && loss.now - loss.since >= loss.policy.testPatience)
         return silent(std::move(word), Silence::Mute,
-                      QStringLiteral("does not report how it replicates: %1").arg(seen.errorText));
+                      Phrase(u"does not report how it replicates: %1").arg(seen.errorText));
     if (seen.lastComplete == kNever || seen.lastComplete < loss.since)
         return say(std::move(word), Testimony::NotFresh, QStringLiteral("was last asked before the loss"));
     return freshWord(std::move(word), loss);
@@ -287,15 +288,15 @@ Word askedWord(Word word, const Loss &loss)
 
 } // namespace
 
-QString receiverText(const Server &replica)
+Phrase receiverText(const Server &replica)
 {
     const Replication &link = linkOf(replica);
-    QString text = QStringLiteral("IO thread %1").arg(stateText(link.ioThread));
+    Phrases parts{stateText(link.ioThread)};
     if (link.lastIoErrno != 0)
-        text += QStringLiteral(", error %1").arg(link.lastIoErrno);
+        parts << Phrase(u"error %1").arg(link.lastIoErrno);
     if (link.sqlThread != ThreadState::Running && link.lastSqlErrno != 0)
-        text += QStringLiteral(", SQL thread stopped by error %1").arg(link.lastSqlErrno);
-    return text;
+        parts << Phrase(u"SQL thread stopped by error %1").arg(link.lastSqlErrno);
+    return parts.join(u", ");
 }
 
 Loss lossOf(const Cluster &cluster, const Server &master, const EvidencePolicy &policy, Mono voidBefore, Mono now)
@@ -341,7 +342,7 @@ Word wordOf(const ServerPtr &replica, const Loss &loss)
         word.silence = Silence::None;
         word.byTest = false;
         word.witness.testimony = Testimony::Excused;
-        word.witness.said = QStringLiteral("in downtime (%1)").arg(word.witness.said);
+        word.witness.said = Phrase(u"in downtime (%1)").arg(word.witness.said);
     }
     return word;
 }

@@ -46,7 +46,7 @@ Word wordOf(const ServerPtr &replica, const Loss &loss);
 Witness ownView(const Server &master, Mono now);
 
 /// The state of the receiver in words, and of an applier that has stopped by an error: what is received is not applied then.
-QString receiverText(const Server &replica);
+Phrase receiverText(const Server &replica);
 
 /// What a finding about a server that answers rests on: its own answer, and how each of its replicas replicates. Pure.
 QList<Witness> viewsOf(const Cluster &cluster, const Server &server, Mono now);

@@ -6,16 +6,16 @@ namespace baton {
 
 namespace {
 
-QString replicationText(const Server &replica)
+Phrase replicationText(const Server &replica)
 {
     const Replication &link = replica.instance.replication;
-    const QString receiver = receiverText(replica);
+    const Phrase receiver = receiverText(replica);
     if (replica.instance.isStalled())
-        return receiver + QStringLiteral(", but no transactions arrive");
+        return receiver.then(QStringLiteral("but no transactions arrive"), u", ");
     if (link.ioThread == ThreadState::Running && link.sqlThread == ThreadState::Running)
         return QStringLiteral("replicates");
     if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno == 0)
-        return receiver + QStringLiteral(", SQL thread stopped");
+        return receiver.then(QStringLiteral("SQL thread stopped"), u", ");
     return receiver;
 }
 
@@ -26,9 +26,9 @@ Witness viewOf(const Server &replica, Mono now)
     witness.key = replica.key();
     const Mono asked = seen.valid() ? seen.lastComplete : seen.lastSent;
     witness.age = asked == kNever || asked > now ? Duration::zero() : now - asked;
-    witness.said = seen.valid() ? replicationText(replica) : QStringLiteral("does not respond: %1").arg(seen.errorText);
+    witness.said = seen.valid() ? replicationText(replica) : Phrase(u"does not respond: %1").arg(seen.errorText);
     if (seen.valid() && replica.instance.semiSync.replicaStatus)
-        witness.said += QStringLiteral(", acknowledges");
+        witness.said = witness.said.then(QStringLiteral("acknowledges"), u", ");
     const bool replicates = seen.valid() && replica.instance.isReplicating();
     if (!seen.valid())
         witness.testimony = Testimony::Unreachable;
@@ -36,7 +36,7 @@ Witness viewOf(const Server &replica, Mono now)
         witness.testimony = replicates ? Testimony::MasterAlive : Testimony::NoTestimony;
     if (replica.marks.downtime && !replicates) {
         witness.testimony = Testimony::Excused;
-        witness.said = QStringLiteral("in downtime (%1)").arg(witness.said);
+        witness.said = Phrase(u"in downtime (%1)").arg(witness.said);
     }
     return witness;
 }
@@ -58,14 +58,14 @@ Witness ownView(const Server &master, Mono now)
         break;
     case Contact::Alive:
         witness.testimony = Testimony::MasterAlive;
-        witness.said = (seen.waits ? QStringLiteral("is up, but a query hangs: %1")
-                                   : QStringLiteral("refuses Baton, so it is up: %1"))
-                           .arg(seen.errorText);
+        witness.said =
+            (seen.waits ? Phrase(u"is up, but a query hangs: %1") : Phrase(u"refuses Baton, so it is up: %1"))
+                .arg(seen.errorText);
         break;
     case Contact::Unreachable:
     case Contact::Hanging:
         witness.testimony = Testimony::MasterDead;
-        witness.said = QStringLiteral("does not respond to Baton: %1").arg(seen.errorText);
+        witness.said = Phrase(u"does not respond to Baton: %1").arg(seen.errorText);
         break;
     }
     return witness;
@@ -75,7 +75,7 @@ QList<Witness> viewsOf(const Cluster &cluster, const Server &server, Mono now)
 {
     QList<Witness> views{ownView(server, now)};
     if (server.instance.replication.master.isValid())
-        views.first().said += QStringLiteral("; ") + replicationText(server);
+        views.first().said = views.first().said.then(replicationText(server));
     for (const ServerPtr &replica : cluster.replicasOf(server.key()))
         views << viewOf(*replica, now);
     return views;

@@ -128,8 +128,8 @@ constexpr auto kRules = std::to_array<AlertRule>({
 
 bool matches(const AlertRule &rule, const ClusterProblem &problem, const InstanceKey &master)
 {
-    const QStringList &args = problem.what.args;
-    return rule.problem == problem.what.code && (rule.detail.isEmpty() || rule.detail == args.value(args.size() - 1))
+    const QStringList &args = problem.what.args();
+    return rule.problem == problem.what.code() && (rule.detail.isEmpty() || rule.detail == args.value(args.size() - 1))
         && (rule.when != Failed || problem.severity == ClusterState::Failed)
         && (rule.when != AtMaster || problem.servers.value(0) == master);
 }
@@ -150,7 +150,7 @@ std::span<const AlertRule> alertRules()
 
 const AlertRule *alertRuleOf(const ClusterProblem &problem, const Assessment &assessment)
 {
-    Q_ASSERT(std::ranges::contains(alertRules(), problem.what.code, &AlertRule::problem));
+    Q_ASSERT(std::ranges::contains(alertRules(), problem.what.code(), &AlertRule::problem));
     const auto *rule = std::ranges::find_if(
         alerttable::kRules, [&](const AlertRule &one) { return alerttable::matches(one, problem, assessment.master); });
     return rule == alerttable::kRules.end() || !rule->alert.kind || problem.isTolerated ? nullptr : rule;

@@ -16,19 +16,19 @@ QString rules::titleOf(const Cluster &cluster)
     return cluster.alias.isEmpty() ? cluster.name : cluster.alias;
 }
 
-Wording rules::startAction(const Server &server)
+Phrase rules::startAction(const Server &server)
 {
     return server.observation.contact == Contact::Unreachable || server.observation.errorText.isEmpty()
-        ? Wording{u"start-server", {server.key().toString()}}
-        : Wording{u"fix-error", {server.observation.errorText}};
+        ? Phrase{u"start-server", {server.key().toString()}}
+        : Phrase{u"fix-error", {server.observation.errorText}};
 }
 
-Wording rules::remedyAction(QString remedy, const Phrases &said)
+Phrase rules::remedyAction(const Phrase &remedy)
 {
     static const QRegularExpression command(uR"((?<![\w-])([a-z-]+) -(?:i|alias) ([\w.:-]*\w( -d [\w.:-]*\w)?))"_s);
     static const QRegularExpression destination(uR"((`baton \S+ \S+) -d )"_s);
-    remedy.replace(command, uR"(`baton \1 \2`)"_s).replace(destination, uR"(\1 --to )"_s);
-    return remedy.isEmpty() ? Wording() : Wording{u"remedy", {remedy}, said};
+    const QString text = QString(remedy).replace(command, uR"(`baton \1 \2`)"_s).replace(destination, uR"(\1 --to )"_s);
+    return text.isEmpty() ? Phrase() : Phrase{u"remedy", {remedy.worded(text)}};
 }
 
 bool rules::mayLoseRows(const Plan &failover)
@@ -61,7 +61,7 @@ static QList<ClusterProblem> withCausesLinked(const Cluster &cluster, rules::Fou
     }
     // A finding that blocks failover is listed once, as the blocker.
     found.independent.removeIf([all = found.independent + found.withoutReplicas](const ClusterProblem &one) {
-        return one.what.code == u"analysis" && !one.commands.isEmpty()
+        return one.what.code() == u"analysis" && !one.commands.isEmpty()
             && std::ranges::any_of(all, [&one](const ClusterProblem &other) {
                    return other.severity < one.severity && other.commands == one.commands;
                });
@@ -81,14 +81,14 @@ static QList<ClusterProblem> recordedProblems(const Cluster &cluster, const Open
         AdvisedCommand acknowledge = rules::acknowledgeCommand(cluster);
         if (recovery.clusterAlias != acknowledge.cluster) // that command would not find it
             acknowledge = {u"ack-instance-recoveries"_s, failed, {}, acknowledge.options};
-        const auto add = [&](QStringView code, const QString &detail, const Wording &action) {
+        const auto add = [&](QStringView code, const Phrase &detail, const Phrase &action) {
             problems.append(
                 {ClusterState::Warning, {code, {failed.toString(), detail}}, {failed}, action, {acknowledge}});
         };
         if (recovery.lostTransactions != 0)
             add(u"lost-transactions", transactionsText(recovery.lostTransactions),
-                recovery.savedIn.isEmpty() ? Wording{u"recover-rows"}
-                                           : Wording{u"recover-saved-rows", {recovery.savedIn}});
+                recovery.savedIn.isEmpty() ? Phrase{u"recover-rows"}
+                                           : Phrase{u"recover-saved-rows", {recovery.savedIn}});
         for (const QString &hook : recovery.failedHooks)
             add(u"hook-failed", hook, {u"replace-hook"});
         if (!recovery.hooksNotUndone.isEmpty())
@@ -109,7 +109,7 @@ static QList<ClusterProblem> recordedProblems(const Cluster &cluster, const Open
 static QList<ClusterProblem> routeProblems(const Explanation &told)
 {
     QList<ClusterProblem> problems;
-    for (const QString &route : told.wrongRoutes)
+    for (const Phrase &route : told.wrongRoutes)
         problems.append({ClusterState::Warning, {u"wrong-route", {route}}, {}, {u"fix-and-wait"}});
     return problems;
 }
@@ -178,7 +178,7 @@ static QSet<InstanceKey> serversThatDoNotWork(const Explanation &told)
 /// Some remedies for a master that is not proven dead end in a failover that can lose rows.
 static void addPriceOfRemedy(const Explanation &told, ClusterProblem &problem)
 {
-    const QString remedy = problem.action.said.value(0).code;
+    const QString remedy = problem.action.args().value(0).namedClauses().value(0).code();
     if (told.failover && remedy == u"start-replication"
         && (!told.failover->ok() || rules::mayLoseRows(**told.failover))) {
         problem.action = rules::startAction(*told.server);
@@ -227,7 +227,7 @@ Assessment assess(const Explanation &told, const Result<OpenItems> &history)
     for (ClusterProblem &problem : assessment.problems) {
         addPriceOfRemedy(told, problem);
         dropRefusedCommands(told, problem);
-        if (told.lacksQuorum && problem.action.code == u"wait") // nothing goes on by itself
+        if (told.lacksQuorum && problem.action.code() == u"wait") // nothing goes on by itself
             problem.action = {};
     }
     for (ClusterProblem &effect : assessment.effects)

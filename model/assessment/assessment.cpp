@@ -26,14 +26,14 @@ QJsonValue advisedCommandJson(const AdvisedCommand &command)
 
 QJsonObject clusterProblemJson(const ClusterProblem &problem)
 {
-    QJsonObject json = wordingJson(problem.what).toObject();
+    QJsonObject json = messageJson(problem.what).toObject();
     json.insert(u"severity", toString(problem.severity));
     json.insert(u"servers", arrayOf(problem.servers, [](const InstanceKey &key) { return key.toString(); }));
-    json.insert(u"consequences", arrayOf(problem.consequences, wordingJson));
-    json.insert(u"action", wordingJson(problem.action));
+    json.insert(u"consequences", arrayOf(problem.consequences, messageJson));
+    json.insert(u"action", messageJson(problem.action));
     json.insert(u"commands", arrayOf(problem.commands, advisedCommandJson));
     json.insert(u"riskyCommand", problem.riskyCommand ? advisedCommandJson(*problem.riskyCommand) : QJsonValue());
-    json.insert(u"price", wordingJson(problem.price));
+    json.insert(u"price", messageJson(problem.price));
     return json;
 }
 
@@ -43,11 +43,11 @@ QString stateOrNotice(const std::optional<ClusterState> &state)
 }
 
 /// Labels and figures are no sentences.
-QJsonValue labelJson(const Wording &label)
+QJsonValue labelJson(const Phrase &label)
 {
-    QJsonObject json = wordingJson(label).toObject();
-    json.insert(u"text", toClause(label));
-    return label.code.isEmpty() ? QJsonValue() : json;
+    QJsonObject json = messageJson(label).toObject();
+    json.insert(u"text", label);
+    return label.code().isEmpty() ? QJsonValue() : json;
 }
 
 QJsonArray serverVerdictsJson(const Assessment &assessment)
@@ -78,12 +78,12 @@ QJsonObject nextStepJson(const ClusterProblem &problem)
     QStringList lines;
     for (const AdvisedCommand &command : problem.commands)
         lines << shellLine(command);
-    return {{u"problem"_s, toText(problem.what)},
-            {u"consequences"_s, arrayOf(problem.consequences, [](const Wording &one) { return toText(one); })},
-            {u"action"_s, toText(problem.action)},
+    return {{u"problem"_s, toSentence(problem.what)},
+            {u"consequences"_s, arrayOf(problem.consequences, [](const Phrase &one) { return toSentence(one); })},
+            {u"action"_s, toSentence(problem.action)},
             {u"command"_s, lines.join(u'\n')},
             {u"riskyCommand"_s, problem.riskyCommand ? shellLine(*problem.riskyCommand) : QString()},
-            {u"price"_s, toText(problem.price)}};
+            {u"price"_s, toSentence(problem.price)}};
 }
 
 } // namespace
@@ -91,6 +91,16 @@ QJsonObject nextStepJson(const ClusterProblem &problem)
 QString toString(ClusterState state)
 {
     return QStringList{u"failed"_s, u"not-ready"_s, u"warning"_s, u"ok"_s}.at(int(state));
+}
+
+qsizetype Assessment::adviceAt() const
+{
+    const auto found = std::ranges::find_if(problems, [this](const ClusterProblem &one) {
+        const ClusterProblem &first = problems.first();
+        return one.severity == first.severity && one.servers.value(0) == first.servers.value(0)
+            && (!one.action.isEmpty() || !one.commands.isEmpty());
+    });
+    return found == problems.cend() ? 0 : found - problems.cbegin();
 }
 
 QString shellLine(const AdvisedCommand &command)
@@ -117,6 +127,7 @@ QJsonObject toJson(const Assessment &assessment)
             {u"alias"_s, assessment.alias},
             {u"detached"_s, arrayOf(assessment.detached, detachedJson)},
             {u"state"_s, toString(assessment.state())},
+            {u"advice"_s, assessment.adviceAt()},
             {u"servers"_s, serverVerdictsJson(assessment)},
             {u"figures"_s, figuresJson(assessment)},
             {u"problems"_s, arrayOf(assessment.problems, clusterProblemJson)}};
@@ -141,19 +152,6 @@ QStringList nextStepLines(const QJsonValue &step, const std::function<QString(co
     else if (const QString obstacle = step[u"price"].toString(); !obstacle.isEmpty())
         lines << u"  Note: "_s + withWholeCommands(obstacle);
     return lines;
-}
-
-QJsonValue wordingJson(const Wording &wording)
-{
-    if (wording.code.isEmpty())
-        return {};
-    const auto phraseJson = [](const Phrase &one) {
-        return QJsonObject{{u"code"_s, one.code}, {u"args"_s, QJsonArray::fromStringList(one.args)}};
-    };
-    return QJsonObject{{u"code"_s, wording.code.toString()},
-                       {u"said"_s, arrayOf(wording.said, phraseJson)},
-                       {u"args"_s, QJsonArray::fromStringList(wording.args)},
-                       {u"text"_s, toText(wording)}};
 }
 
 QJsonArray toJson(QList<Assessment> assessments)

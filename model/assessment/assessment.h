@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/analysis/phrase.h"
+#include "model/base/phrasejson.h"
 #include "model/base/time.h"
 #include "model/topology/instancekey.h"
 
@@ -19,14 +19,6 @@ namespace baton {
 /// The worst comes first.
 enum class ClusterState { Failed, NotReady, Warning, Ok };
 
-/// A row of the table in wording.cpp, and the values of its placeholders.
-struct Wording {
-    QStringView code{};
-    QStringList args{};
-    Phrases said{}; ///< the first argument as codes, if it has some
-    bool operator==(const Wording &) const = default;
-};
-
 /// A verb of `baton`, or a command of the client.
 struct AdvisedCommand {
     QString name;
@@ -38,13 +30,13 @@ struct AdvisedCommand {
 
 struct ClusterProblem {
     ClusterState severity; ///< the state that it causes, together with its consequences
-    Wording what;
+    Phrase what;
     QList<InstanceKey> servers{};
-    Wording action{};                             ///< what a person must do; no code if the commands are all
+    Phrase action{};                              ///< what a person must do; no code if the commands are all
     QList<AdvisedCommand> commands{};             ///< these lose no rows
     std::optional<AdvisedCommand> riskyCommand{}; ///< the second choice
-    Wording price{};                              ///< of the second choice, or why there is none yet
-    QList<Wording> consequences{};                ///< these need no step of their own
+    Phrase price{};                               ///< of the second choice, or why there is none yet
+    Phrases consequences{};                       ///< these need no step of their own
     bool isTolerated = false;                     ///< a downtime or the configuration allows it, so it pages nobody
     bool operator==(const ClusterProblem &) const = default;
 };
@@ -53,7 +45,7 @@ struct ClusterProblem {
 struct ServerVerdict {
     /// That of its own worst problem. No value for a server that does not work, if that is no problem or follows from another server's.
     std::optional<ClusterState> state = ClusterState::Ok;
-    Wording label{};             ///< a few words on that problem
+    Phrase label{};              ///< a few words on that problem
     QList<qsizetype> problems{}; ///< the places of all problems that name it
     QList<QStringView> roles{};  ///< api.md lists them
     bool operator==(const ServerVerdict &) const = default;
@@ -62,7 +54,7 @@ struct ServerVerdict {
 /// A few words on one aspect of a cluster.
 struct Figure {
     std::optional<ClusterState> state{}; ///< no value if it is neither good nor a problem
-    Wording what{};
+    Phrase what{};
     bool operator==(const Figure &) const = default;
 };
 
@@ -89,23 +81,19 @@ struct Assessment {
     QMap<QStringView, Figure> figures{}; ///< `writes`, `protection`, `lag` and `nextMaster`
 
     bool operator==(const Assessment &) const = default;
+    /// The place of the problem that says what to do about the first one. For a dead master, that is why Baton does not act.
+    qsizetype adviceAt() const;
     ClusterState state() const { return problems.isEmpty() ? ClusterState::Ok : problems.first().severity; }
 };
 
 /// `failed`, `not-ready`, `warning` or `ok`
 QString toString(ClusterState state);
-/// English sentences; empty without a code.
-QString toText(const Wording &wording);
-/// The same without a capital letter and a full stop, to be a part of a sentence.
-QString toClause(const Wording &wording);
 QString shellLine(const AdvisedCommand &command);
 
 /// api.md describes the members.
 QJsonObject toJson(const Assessment &assessment);
 /// The worst first.
 QJsonArray toJson(QList<Assessment> assessments);
-/// Null without a code.
-QJsonValue wordingJson(const Wording &wording);
 /// The same problems as texts, for `nextSteps`.
 QJsonArray nextStepsJson(const Assessment &assessment);
 

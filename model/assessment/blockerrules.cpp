@@ -27,24 +27,30 @@ struct Blocked {
     bool isActionable = false; ///< the analysis has found a failure that a recovery is for
 };
 
-void adviseOnRefusal(const Blocked &recovery, const ReasonCode &reason, ClusterProblem &problem)
+Phrase withCause(const Phrase &blocker, const Phrase &cause)
+{
+    return {blocker.code(), {cause, blocker.args().last()}};
+}
+
+void adviseOnRefusal(const Blocked &recovery, const Phrase &reason, ClusterProblem &problem)
 {
     static const QStringList kOfLoss{u"unproven"_s,          u"would-lose"_s, u"above-loss-limit"_s, u"holders-down"_s,
                                      u"holders-restarted"_s, u"lost-gtids"_s, u"strands-replicas"_s};
-    const bool mayAccept = kOfLoss.contains(reason.code);
-    if (mayAccept || reason.code == u"writable-replica")
-        problem.what.args.first() = toClause({reason.code, reason.args});
-    if (reason.code == u"writable-replica") {
+    const bool mayAccept = kOfLoss.contains(reason.code());
+    if (mayAccept || reason.code() == u"writable-replica")
+        problem.what = withCause(problem.what, reason);
+    if (reason.code() == u"writable-replica") {
         problem.action = {u"check-not-promoted"};
-        problem.commands = {{u"set-read-only"_s, InstanceKey::fromString(reason.args.value(0)).valueOr({})}};
+        problem.servers << InstanceKey::fromString(reason.args().value(0)).valueOr({});
+        problem.commands = {{u"set-read-only"_s, problem.servers.last()}};
         return;
     }
     if (recovery.server->observation.valid()) {
-        problem.action = recovery.isNeededNow ? Wording{u"fix-first"} : Wording{u"fix-in-time"};
+        problem.action = recovery.isNeededNow ? Phrase{u"fix-first"} : Phrase{u"fix-in-time"};
         return;
     }
-    const bool hasRemedy = reason.code == u"unproven" && reason.args.size() > 2;
-    problem.action = hasRemedy ? remedyAction(reason.args.at(2)) : startAction(*recovery.server);
+    const bool hasRemedy = reason.code() == u"unproven" && reason.args().size() > 2;
+    problem.action = hasRemedy ? remedyAction(reason.args().at(2)) : startAction(*recovery.server);
     if (mayAccept) {
         problem.riskyCommand = AdvisedCommand{u"failover"_s, {}, titleOf(recovery.cluster), {{u"accept-loss"_s, {}}}};
         problem.price = {u"may-lose-rows", {recovery.server->key().toString()}};
@@ -75,40 +81,39 @@ QList<AdvisedCommand> commandsToLift(const Blocked &recovery, Gate gate, bool is
     }
 }
 
+QStringView blockerCode(const Blocked &recovery, Gate gate)
+{
+    if (gate == Gate::BackendUnavailable)
+        return u"backend-unavailable";
+    if (gate == Gate::Confirming || gate == Gate::RecoveryInProgress)
+        return u"recovery-pending";
+    return recovery.isNeededNow ? QStringView(u"recovery-blocked") : u"failover-blocked";
+}
+
 ClusterProblem blockerProblem(const Blocked &recovery, const GateState &gate)
 {
     const bool isDeadMaster = recovery.server == recovery.cluster.master() && !recovery.server->observation.valid();
-    ClusterProblem problem{ClusterState::NotReady,
-                           {u"failover-blocked", {gate.why, toString(gate.gate)}, gate.whySaid},
+    ClusterProblem problem{recovery.isNeededNow ? ClusterState::Failed : ClusterState::NotReady,
+                           {blockerCode(recovery, gate.gate), {gate.why, toString(gate.gate)}},
                            {recovery.server->key()}};
-    if (recovery.isNeededNow) {
-        problem.severity = ClusterState::Failed;
-        problem.what.code = u"recovery-blocked";
-    }
     problem.commands = commandsToLift(recovery, gate.gate, isDeadMaster);
-    if (gate.gate == Gate::BackendUnavailable)
-        problem.what.code = u"backend-unavailable";
     switch (gate.gate) {
     case Gate::Braked: problem.action = {u"check-network"}; break;
     case Gate::ShadowMode: problem.action = {u"leave-shadow-mode"}; break;
     case Gate::NoCandidate: adviseOnRefusal(recovery, gate.reason, problem); break;
     case Gate::AntiFlapping:
-        problem.action = recovery.blocking ? Wording{u"check-failovers"} : Wording{u"fix-and-wait"};
+        problem.action = recovery.blocking ? Phrase{u"check-failovers"} : Phrase{u"fix-and-wait"};
         if (recovery.blocking)
-            problem.what.args.first() =
-                u"the cluster's recent failovers block another one for "_s + toHumanText(recovery.blocking->left);
+            problem.what = withCause(problem.what, {u"recent-failovers", {toHumanText(recovery.blocking->left)}});
         break;
     case Gate::Confirming:
-    case Gate::RecoveryInProgress:
-        problem.what.code = u"recovery-pending";
-        problem.action = {u"wait"};
-        break;
+    case Gate::RecoveryInProgress: problem.action = {u"wait"}; break;
     default:
         if (problem.commands.isEmpty())
-            problem.action = gate.remedy.isEmpty() && isDeadMaster ? startAction(*recovery.server)
-                                                                   : remedyAction(gate.remedy, gate.remedySaid);
+            problem.action =
+                gate.remedy.isEmpty() && isDeadMaster ? startAction(*recovery.server) : remedyAction(gate.remedy);
     }
-    if (gate.gate == Gate::EvidenceLacking && !recovery.isNeededNow && problem.action.code.isEmpty())
+    if (gate.gate == Gate::EvidenceLacking && !recovery.isNeededNow && problem.action.code().isEmpty())
         problem.action = {u"restore-replica"};
     return problem;
 }
@@ -131,7 +136,7 @@ ClusterProblem withPriceOfFailover(ClusterProblem problem, const Server &master,
         problem.price = {u"failover-loses", {transactionsText(failover->knownLoss)}};
     problem.commands.clear();
     problem.riskyCommand = command;
-    if (problem.action.code.isEmpty())
+    if (problem.action.code().isEmpty())
         problem.action = startAction(master);
     return problem;
 }
@@ -169,7 +174,7 @@ void addProtection(const Explanation &told, const InstanceKey &master, Found &fo
     const Protection &protection = told.readiness->protection;
     const bool isSplit = protection.reason == u"split-brain";
     const auto isWritable = [](const Explanation::Stray &old) { return !old.server->instance.readOnly; };
-    const auto namesSplit = [](const ClusterProblem &one) { return one.what.code == u"split-brain"; };
+    const auto namesSplit = [](const ClusterProblem &one) { return one.what.code() == u"split-brain"; };
     const bool hasOwnProblem = isSplit
         ? std::ranges::any_of(told.oldMasters, isWritable) || std::ranges::any_of(found.independent, namesSplit)
         : protection.reason == u"skipped" && told.ofCluster;
@@ -186,7 +191,7 @@ void addProtection(const Explanation &told, const InstanceKey &master, Found &fo
     static const QStringList ofSettings{u"not-begun"_s, u"unsupported"_s, u"starts-writable"_s, u"not-durable"_s,
                                         u"truncates-binlog"_s};
     if (ofSettings.contains(protection.reason) && !protection.remedy.isEmpty())
-        problem.action = {u"prepare", {toText(problem.action), shellWord(titleOf(*told.cluster))}};
+        problem.action = {u"prepare", {toSentence(problem.action), shellWord(titleOf(*told.cluster))}};
     const bool needsReplica = protection.reason == u"alone" || protection.reason == u"no-replica"
         || protection.reason == u"replica-unreachable";
     if (needsReplica)
@@ -207,15 +212,17 @@ void addSharedPlaces(const Cluster &cluster, const Server &master, Found &found)
 }
 
 /// Null for a blocker or a warning that does not lie in the servers.
-const ServerProblem *originOf(const Readiness &readiness, const QString &why)
+const ServerProblem *originOf(const Readiness &readiness, const Phrase &why)
 {
-    const auto found =
-        std::ranges::find(readiness.problems, why, [](const ServerProblem &one) { return one.verdict.why; });
-    return found == readiness.problems.cend() ? nullptr : &*found;
+    const auto found = std::ranges::find_if(readiness.problems, [&why](const ServerProblem &one) {
+        return one.verdict.why.code() == why.code() && one.verdict.why.args() == why.args();
+    });
+    return why.code().isEmpty() || found == readiness.problems.cend() ? nullptr : &*found;
 }
 
-void addForecast(const Blocked &failover, const Readiness &readiness, const QList<Gate> &reported, Found &found)
+void addForecast(const Blocked &failover, const Explanation &told, const QList<Gate> &reported, Found &found)
 {
+    const Readiness &readiness = *told.readiness;
     for (const GateVerdict &blocker : readiness.blockers) {
         const ServerProblem *origin = originOf(readiness, blocker.why);
         const bool lacksCandidate = origin && origin->rule == u"no-candidate";
@@ -223,27 +230,32 @@ void addForecast(const Blocked &failover, const Readiness &readiness, const QLis
             continue;
         ClusterProblem problem = blockerProblem(failover, closedGate(blocker));
         problem.isTolerated = !readiness.protection.isWanted();
-        (lacksCandidate ? found.withoutReplicas : found.independent) << problem;
+        const InstanceKey writer = InstanceKey::fromString(blocker.reason.args().value(0)).valueOr({});
+        const auto isWriter = [&writer](const Explanation::Stray &old) { return old.server->key() == writer; };
+        if (blocker.reason.code() == u"other-master" && std::ranges::any_of(told.oldMasters, isWriter))
+            found.effects << problem; // that old master's own problem has the advice
+        else
+            (lacksCandidate ? found.withoutReplicas : found.independent) << problem;
     }
 }
 
 void addRisks(const Explanation &told, Found &found)
 {
     const Readiness &readiness = *told.readiness;
-    QStringList elsewhere{kMasterIsDown.toString(), kFailoverRuns.toString()}, risks = readiness.warnings;
+    Phrases elsewhere{kMasterIsDown, kFailoverRuns}, risks = readiness.warnings;
     for (const ServerPtr &server : told.ofCluster ? told.cluster->servers : QList<ServerPtr>()) {
         if (hasSkipped(*server))
             elsewhere << skippedText(*server);
     }
     if (readiness.mayLose && readiness.protection.state == ProtectionState::Protected)
         risks << readiness.whyMayLose;
-    for (const QString &risk : std::as_const(risks)) {
+    for (const Phrase &risk : std::as_const(risks)) {
         const ServerProblem *origin = originOf(readiness, risk);
         if (!elsewhere.contains(risk))
             found.independent.append({ClusterState::Warning,
                                       {u"failover-risk", {risk, origin ? origin->rule.toString() : QString()}},
                                       {origin ? origin->server : readiness.master},
-                                      origin ? Wording{u"ask-doctor"} : Wording()});
+                                      origin ? Phrase{u"ask-doctor"} : Phrase()});
     }
 }
 
@@ -257,7 +269,7 @@ void addBlockers(const Explanation &told, const OpenItems &history, Found &found
         return; // once the master has failed, the forecast is of no use
     addProtection(told, master->key(), found);
     addSharedPlaces(*told.cluster, *master, found);
-    addForecast({*told.cluster, master, false, history.blocking}, *told.readiness, reported, found);
+    addForecast({*told.cluster, master, false, history.blocking}, told, reported, found);
     addRisks(told, found);
 }
 

@@ -14,23 +14,23 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString blockerSentence(AutoAction action, const Server &server, const FleetSnapshot &fleet, const NodeCondition &node)
+Phrase blockerSentence(AutoAction action, const Server &server, const FleetSnapshot &fleet, const NodeCondition &node)
 {
     const Blockers blockers = blockersOf(action, blockersAt(node, fleet, server.key()));
     for (const BlockerRow &row : blockerTable()) {
         if (blockers.testFlag(row.blocker))
-            return u"Baton does not repair it by itself because of this blocker: %1 (remedy: %2)."_s.arg(row.name,
-                                                                                                         row.remedy);
+            return Phrase(u"Baton does not repair it by itself because of this blocker: %1 (remedy: %2).")
+                .arg(row.name, row.remedy);
     }
     return {};
 }
 
-QString whyNoRejoinByItself(const Server &server, const FleetSnapshot &fleet, const NodeCondition &node,
-                            const Policy &policy)
+Phrase whyNoRejoinByItself(const Server &server, const FleetSnapshot &fleet, const NodeCondition &node,
+                           const Policy &policy)
 {
     const bool isWanted = policy.rejoinOldMaster || hasMissedFailover(server);
     return isWanted ? blockerSentence(AutoAction::Rejoin, server, fleet, node)
-                    : u"Baton does not repair it by itself, because RejoinOldMaster is off."_s;
+                    : Phrase(u"Baton does not repair it by itself, because RejoinOldMaster is off.");
 }
 
 std::optional<Explanation::Repair> repairOf(const ServerPtr &server, const FleetSnapshot &fleet,
@@ -41,9 +41,9 @@ std::optional<Explanation::Repair> repairOf(const ServerPtr &server, const Fleet
         return Explanation::Repair{server, {}, whyNoRejoinByItself(*server, fleet, node, policy)};
     if (const ServerPtr master = masterMissedBy(fleet, *server)) {
         const Status may = mayFollow(*server, *master, false);
-        return Explanation::Repair{server, u"%1 has missed the failover to %2."_s.arg(name, master->key().toString()),
-                                   may.ok() ? whyNoRejoinByItself(*server, fleet, node, policy)
-                                            : may.error().message + u'.'};
+        return Explanation::Repair{
+            server, Phrase(u"%1 has missed the failover to %2.").arg(name, master->key().toString()),
+            may.ok() ? whyNoRejoinByItself(*server, fleet, node, policy) : Phrase(u"%1.").arg(may.error().message)};
     }
     const std::optional<PendingRepair> &pending = server->marks.record->repair;
     if (!pending)
@@ -52,9 +52,10 @@ std::optional<Explanation::Repair> repairOf(const ServerPtr &server, const Fleet
         planRepair(fleet, automaticOrder(Orderer::Baton, kRepairCommand.toString(), server->key()), policy, *pending);
     if (plan.ok() && plan->stages.isEmpty())
         return std::nullopt;
-    return Explanation::Repair{server, u"Baton has yet to finish what an earlier plan could not do on %1."_s.arg(name),
+    return Explanation::Repair{server,
+                               Phrase(u"Baton has yet to finish what an earlier plan could not do on %1.").arg(name),
                                plan.ok() ? blockerSentence(AutoAction::Repair, *server, fleet, node)
-                                         : u"That has to wait: %1."_s.arg(plan.error().message)};
+                                         : Phrase(u"That has to wait: %1.").arg(plan.error().message)};
 }
 
 } // namespace

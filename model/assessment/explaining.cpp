@@ -40,7 +40,7 @@ GateState downtimeGate(const Marks &marks)
     if (!marks.downtime)
         return {Gate::Downtimed, true, {}, {}};
     return {Gate::Downtimed, false,
-            QStringLiteral("in downtime until %1: %2").arg(toSqlText(marks.downtime->end), marks.downtime->reason),
+            Phrase(u"in downtime until %1: %2").arg(toSqlText(marks.downtime->end), marks.downtime->reason),
             QStringLiteral("end-downtime")};
 }
 
@@ -49,15 +49,14 @@ GateState leaderGate(const NodeFacts &node)
     if (node.isLeader)
         return {Gate::NotLeader, true, {}, {}};
     if (!node.noQuorum.isEmpty())
-        return {Gate::NotLeader, false, QStringLiteral("no raft quorum: %1").arg(node.noQuorum),
-                toText(say("restore-quorum"))};
+        return {Gate::NotLeader, false, Phrase(u"no-raft-quorum", {node.noQuorum}), Phrase(u"restore-quorum")};
     if (!node.healthy && !node.isUnfit)
         return {Gate::NotLeader, false,
                 QStringLiteral("which node leads is not known while the backend is unavailable"),
-                QStringLiteral("restore the backend database")};
+                Phrase(u"restore-backend")};
     if (node.activeHostname.isEmpty())
         return {Gate::NotLeader, false, nobodyLeads().why, nobodyLeads().remedy};
-    return {Gate::NotLeader, false, QStringLiteral("this node is not the leader; %1 is").arg(node.activeHostname), {}};
+    return {Gate::NotLeader, false, Phrase(u"this node is not the leader; %1 is").arg(node.activeHostname), {}};
 }
 
 GateState filterGate(const Server &server, const Cluster &cluster, const Policy &policy)
@@ -67,8 +66,8 @@ GateState filterGate(const Server &server, const Cluster &cluster, const Policy 
                                  : QStringLiteral("RecoverIntermediateMasterClusterFilters");
     const bool named = clusterMatches(root ? policy.recoverMasterFilters : policy.recoverIntermediateMasterFilters,
                                       cluster.name, cluster.alias, cluster.formerNames);
-    return {Gate::FilteredOut, named, QStringLiteral("%1 does not name cluster %2").arg(setting, cluster.name),
-            QStringLiteral("add the cluster, its alias or \"*\" to %1").arg(setting)};
+    return {Gate::FilteredOut, named, Phrase(u"%1 does not name cluster %2").arg(setting, cluster.name),
+            Phrase(u"add the cluster, its alias or \"*\" to %1").arg(setting)};
 }
 
 QList<GateState> gatesOf(const Server &server, const Cluster &cluster, const QList<FindingView> &findings,
@@ -79,8 +78,7 @@ QList<GateState> gatesOf(const Server &server, const Cluster &cluster, const QLi
         {Gate::InMaintenance, !server.marks.inMaintenance, QStringLiteral("in maintenance"),
          QStringLiteral("end-maintenance")},
         leaderGate(node),
-        {Gate::BackendUnavailable, node.healthy || node.isUnfit, node.why,
-         QStringLiteral("restore the backend database")},
+        {Gate::BackendUnavailable, node.healthy || node.isUnfit, node.why, Phrase(u"restore-backend")},
         {Gate::GloballyDisabled, !node.globallyDisabled, QStringLiteral("recoveries are disabled for all clusters"),
          QStringLiteral("enable-global-recoveries")},
         filterGate(server, cluster, policy),
@@ -284,7 +282,7 @@ QList<GateState> gatesWithRecord(const Explanation &explanation, const OpenItems
     if (!isKnown(Gate::RecoveryInProgress)) {
         const bool runs = blocking && blocking->open;
         gates.append({Gate::RecoveryInProgress, !runs,
-                      runs ? QStringLiteral("recovery %1 has not ended").arg(blocking->uid) : QString(),
+                      runs ? Phrase(u"recovery %1 has not ended").arg(blocking->uid) : Phrase(),
                       runs ? QStringLiteral("wait for it; acknowledge it when no node works on it") : QString()});
     }
     if (!isKnown(Gate::AntiFlapping)) {

@@ -14,15 +14,14 @@ namespace baton {
 struct GateState {
     Gate gate = Gate::Open;
     bool open = true;
-    QString why;    ///< empty while open
-    QString remedy; ///< what a person may do; may be empty
-    ReasonCode reason{};
-    Phrases whySaid{}, remedySaid{};
+    Phrase why;    ///< empty while open
+    Phrase remedy; ///< what a person may do; may be empty
+    Phrase reason{};
 };
 
 inline GateState closedGate(const GateVerdict &closed)
 {
-    return {closed.gate, false, closed.why, closed.remedy, closed.reason, closed.whySaid, closed.remedySaid};
+    return {closed.gate, false, closed.why, closed.remedy, closed.reason};
 }
 
 /// Why a server, or a cluster, is or is not being recovered.
@@ -36,7 +35,7 @@ struct Explanation {
     QList<GateState> gates;                 ///< each one that a recovery of the server would pass
     Blockers blockers{};                    ///< those that are present for the server
     std::optional<Protection> protection{}; ///< of the cluster; only for that as a whole, and for its master
-    QStringList wrongRoutes{}; ///< likewise: a sentence for each proxy or store that may not lead to the master
+    Phrases wrongRoutes{}; ///< likewise: a sentence for each proxy or store that may not lead to the master
     std::optional<Readiness> readiness{}; ///< likewise
     /// A server that a failover has left outside its cluster's tree.
     struct Stray {
@@ -54,9 +53,9 @@ struct Explanation {
     /// A server that Baton would repair by itself.
     struct Repair {
         ServerPtr server;
-        QString problem;
-        QString obstacle{}; ///< a sentence on why it does not; empty if it does
-        QString failure{};  ///< what goes wrong, if it keeps failing
+        Phrase problem;
+        Phrase obstacle{}; ///< a sentence on why it does not; empty if it does
+        QString failure{}; ///< what goes wrong, if it keeps failing
     };
     /// Whether the planner accepts that change now. Any thread.
     std::function<Status(const ChangeOrder &)> wouldAccept = [](const ChangeOrder &) { return Done{}; };

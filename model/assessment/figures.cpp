@@ -16,7 +16,7 @@ const ClusterProblem *problemAmong(const Assessment &assessment, const QList<QSt
 {
     for (const QList<ClusterProblem> *problems : {&assessment.problems, &assessment.effects}) {
         const auto found = std::ranges::find_if(
-            *problems, [&codes](const ClusterProblem &one) { return codes.contains(one.what.code); });
+            *problems, [&codes](const ClusterProblem &one) { return codes.contains(one.what.code()); });
         if (found != problems->cend())
             return &*found;
     }
@@ -34,19 +34,19 @@ Figure writesFigure(const Explanation &told, const Assessment &assessment)
     if (problemAmong(assessment, {u"split-brain", u"old-master-writable", u"old-master-commits-wait"}))
         return {ClusterState::Failed, {u"writes-split"}};
     if (const ClusterProblem *change = changeOfMaster(assessment))
-        return {change->severity, {u"writes-moving", change->what.args.mid(1)}};
+        return {change->severity, {u"writes-moving", change->what.args().mid(1)}};
     const ServerVerdict verdict = assessment.servers.value(assessment.master);
-    if (verdict.label.code == u"is-unprobed" || verdict.label.code == u"is-unreadable"
+    if (verdict.label.code() == u"is-unprobed" || verdict.label.code() == u"is-unreadable"
         || problemAmong(assessment, {u"replaced-by-hand", u"promotion-unfinished"}))
         return {verdict.state, {u"figure-unknown"}};
     if (!master || !master->observation.valid())
         return {master ? verdict.state : ClusterState::Failed, {u"writes-fail"}};
-    if (verdict.label.code == u"is-waiting")
+    if (verdict.label.code() == u"is-waiting")
         return {verdict.state, {u"is-waiting"}};
-    if (verdict.label.code == u"is-unwritable" || master->instance.offlineMode)
+    if (verdict.label.code() == u"is-unwritable" || master->instance.offlineMode)
         return {verdict.state, {u"writes-fail"}};
     if (master->instance.readOnly)
-        return {verdict.label.code == u"is-read-only" ? verdict.state : std::nullopt, {u"is-read-only"}};
+        return {verdict.label.code() == u"is-read-only" ? verdict.state : std::nullopt, {u"is-read-only"}};
     return {ClusterState::Ok, {u"writes-accepted", {master->key().toString()}}};
 }
 
@@ -86,10 +86,13 @@ Figure lagFigure(const Explanation &told, const Assessment &assessment)
 Figure nextMasterFigure(const Explanation &told, const Assessment &assessment)
 {
     if (const ClusterProblem *change = changeOfMaster(assessment))
-        return {{}, {u"next-server", change->what.args.mid(1)}};
+        return {{}, {u"next-server", change->what.args().mid(1)}};
     if (const ServerPtr master = told.cluster->master(); master && master->instance.belongsToGroup())
         return {{}, {u"left-to-group"}};
-    if (!told.readiness)
+    const auto isUndecided = [](const FindingView &view) {
+        return view.gate.gate == Gate::EvidenceLacking && view.finding.evidence.verdict == EvidenceVerdict::Gathering;
+    };
+    if (!told.readiness || (told.readiness->ready() && std::ranges::any_of(told.findings, isUndecided)))
         return {{}, {u"figure-unknown"}};
     if (told.readiness->ready() && !problemAmong(assessment, {u"failover-blocked", u"recovery-blocked"}))
         return {ClusterState::Ok, {u"next-server", {told.readiness->successor.toString()}}};

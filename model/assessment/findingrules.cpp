@@ -24,7 +24,7 @@ ClusterState severityOf(const Finding &finding)
                                                                                             : ClusterState::Warning;
 }
 
-Wording structureWording(StructureCode code, const Facts &facts)
+Phrase structureWording(StructureCode code, const Facts &facts)
 {
     const QString name = facts.key.toString();
     switch (code) {
@@ -46,12 +46,12 @@ Wording structureWording(StructureCode code, const Facts &facts)
 
 void addStructure(const Explanation &told, const Finding &finding, Found &found)
 {
-    QStringView previous;
+    QString previous;
     for (const StructureCode code : finding.structure) {
-        const Wording what = structureWording(code, finding.facts);
+        const Phrase what = structureWording(code, finding.facts);
         const bool isAtReplica = code == StructureCode::ErrantGtid && told.ofCluster; // see addMembers()
         const bool isUnfounded = code == StructureCode::NoFailoverSupport && finding.facts.countValidReplicas == 0;
-        if (isAtReplica || isUnfounded || std::exchange(previous, what.code) == what.code)
+        if (isAtReplica || isUnfounded || std::exchange(previous, what.code()) == what.code())
             continue;
         const ClusterState severity =
             code == StructureCode::NoWriteableMaster ? severityOf(finding) : ClusterState::Warning;
@@ -95,10 +95,12 @@ ClusterProblem findingProblem(const Cluster &cluster, const FindingView &view)
     if (finding.code == AnalysisCode::NoWriteableMasterStructureWarning && !finding.facts.nobodyWrites)
         problem.what = {u"master-read-only", {key.toString()}};
     if (view.gate.gate == Gate::NotActionable)
-        problem.action = remedyAction(view.gate.remedy, view.gate.remedySaid);
+        problem.action = remedyAction(view.gate.remedy);
+    if (finding.code == AnalysisCode::UnwritableMaster && finding.facts.writeTrouble.hindrance == WriteHindrance::Lock)
+        problem.action = remedyAction({u"end-lock", {key.toString()}}); // whatever else would block a recovery
     if (finding.code == AnalysisCode::LockedSemiSyncMaster)
         problem.action = orUndrain(cluster, problem.action);
-    if (!finding.facts.lastCheckValid && !finding.actionable && problem.action.code.isEmpty())
+    if (!finding.facts.lastCheckValid && !finding.actionable && problem.action.code().isEmpty())
         problem.action = {u"start-server", {key.toString()}};
     const bool isWritableReplica = finding.code == AnalysisCode::TwoWriteableMasters
         ? finding.facts.hasHandedOver
@@ -116,7 +118,7 @@ ClusterProblem findingProblem(const Cluster &cluster, const FindingView &view)
                 AdvisedCommand{u"rebuild"_s, key},
                 {u"deletes-data"}};
     if (finding.code == AnalysisCode::TwoWriteableMasters && other.isValid()) {
-        problem.what.code = u"split-brain";
+        problem.what = {u"split-brain", problem.what.args()};
         problem.isTolerated = false;
         problem.servers << other;
         // Only a person knows which of the two the applications use.
@@ -170,8 +172,8 @@ void addUnreportedFailure(const Explanation &told, const Server &master, Found &
     } else if (told.protection && told.protection->commitsWait) {
         const bool isStrict =
             told.protection->policy == DurabilityPolicy::Strict && told.protection->reason != u"restored";
-        const QString remedy =
-            isStrict ? toText(say("start-acknowledging") + say("leave-strict")) : told.protection->remedy;
+        const Phrase remedy =
+            isStrict ? Phrase(u"start-acknowledging").then({u"leave-strict"}) : told.protection->remedy;
         found.independent.prepend(
             {ClusterState::Failed, {u"commits-wait"}, {key}, orUndrain(*told.cluster, remedyAction(remedy))});
     }
@@ -179,7 +181,7 @@ void addUnreportedFailure(const Explanation &told, const Server &master, Found &
 
 } // namespace
 
-Wording orUndrain(const Cluster &cluster, const Wording &action)
+Phrase orUndrain(const Cluster &cluster, const Phrase &action)
 {
     for (const ServerPtr &replica : cluster.replicasOf(cluster.master()->key())) {
         if (isInDrain(*replica))

@@ -9,7 +9,7 @@ namespace baton::rules {
 
 using namespace Qt::StringLiterals;
 
-static Wording reasonFor(const CurrentMaster &current)
+static Phrase reasonFor(const CurrentMaster &current)
 {
     const QStringList names{current.promoted.value(0).toString(), current.cause.toString()};
     switch (current.doubt) {
@@ -51,8 +51,8 @@ std::optional<ClusterProblem> masterInDoubt(const Cluster &cluster)
     const QList<ServerPtr> servers = cluster.servers + cluster.relatives;
     const auto found = std::ranges::find(servers, promoted, &Server::key);
     const bool isReadOnly = found != servers.cend() && (*found)->instance.readOnly;
-    problem.action = isReadOnly ? Wording{u"confirm-master", {name, master}}
-                                : Wording{u"name-master", {name, shellLine({u"set-read-only"_s, promoted})}};
+    problem.action = isReadOnly ? Phrase{u"confirm-master", {name, master}}
+                                : Phrase{u"name-master", {name, shellLine({u"set-read-only"_s, promoted})}};
     if (found != servers.cend() && (*found)->instance.replication.master.isValid())
         problem.commands << AdvisedCommand{u"reset-replica"_s, promoted};
     if (current.doubt != MasterDoubt::LacksTransactions) {

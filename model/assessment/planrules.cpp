@@ -17,7 +17,7 @@ namespace {
 constexpr Duration kPlanOverdue = 1min;
 
 /// No code for Baton's own repairs and tests, which are short and may be repeated for as long as a fault lasts.
-Wording runningWording(const Plan &plan)
+Phrase runningWording(const Plan &plan)
 {
     const QStringList masters{plan.oldMaster.toString(), plan.successor.toString()};
     if (plan.order.command == kRebuildCommand)
@@ -26,8 +26,8 @@ Wording runningWording(const Plan &plan)
         return {u"switchover-running", masters};
     if (plan.successor.isValid() && plan.successor != plan.oldMaster)
         return {u"failover-running", masters};
-    return plan.isByHand() && plan.order.orderer == Orderer::Person ? Wording{u"change-running", {plan.summary}}
-                                                                    : Wording();
+    return plan.isByHand() && plan.order.orderer == Orderer::Person ? Phrase{u"change-running", {plan.summary}}
+                                                                    : Phrase();
 }
 
 /// The servers whose state the plan explains. The first is the one that it is about.
@@ -48,7 +48,7 @@ bool isNeverExcused(const ClusterProblem &problem)
     static const QList<QStringView> kCodes{u"split-brain",         u"old-master-writable", u"old-master-commits-wait",
                                            u"lost-transactions",   u"hook-failed",         u"hooks-not-undone",
                                            u"backend-unavailable", u"drain-overdue"};
-    return kCodes.contains(problem.what.code);
+    return kCodes.contains(problem.what.code());
 }
 
 bool hasNoLeader(const Explanation &told)
@@ -69,14 +69,14 @@ void addPlan(const Explanation &told, const PlanInProgress &running, Assessment 
 {
     const Plan &plan = running.plan;
     ClusterProblem own{ClusterState::Warning, runningWording(plan), serversInPlan(plan), {u"await-plan"}};
-    if (own.what.code.isEmpty() || (!told.ofCluster && !own.servers.contains(told.server->key())))
+    if (own.what.code().isEmpty() || (!told.ofCluster && !own.servers.contains(told.server->key())))
         return;
     if (hasStepOf(plan, StepKind::Clone))
-        own.action = {u"start-if-unsupervised", own.what.args};
+        own.action = {u"start-if-unsupervised", own.what.args()};
     const bool awaitsHook = !running.runningHooks.isEmpty() && !hasNoLeader(told);
     if (awaitsHook)
         own.action = {u"await-hook", {running.runningHooks}};
-    const Wording check = awaitsHook ? Wording{u"check-hook", {running.runningHooks}} : Wording{u"check-plan"};
+    const Phrase check = awaitsHook ? Phrase{u"check-hook", {running.runningHooks}} : Phrase{u"check-plan"};
     const auto isInPlan = [&own](const ClusterProblem &one) {
         return own.servers.contains(one.servers.value(0)) && !isNeverExcused(one);
     };
@@ -102,7 +102,7 @@ void addPlan(const Explanation &told, const PlanInProgress &running, Assessment 
         own.severity = ClusterState::Failed;
     // A change of replicas does not explain a failure.
     assessment.problems.removeIf([&](const ClusterProblem &one) {
-        return isInPlan(one) && (one.severity != ClusterState::Failed || own.what.code != u"change-running");
+        return isInPlan(one) && (one.severity != ClusterState::Failed || own.what.code() != u"change-running");
     });
     for (const InstanceKey &key : std::as_const(own.servers))
         assessment.inPlans.insert(key, patience);
@@ -135,7 +135,7 @@ std::optional<ClusterProblem> unfinishedPromotion(const Explanation &told)
         problem.action = {u"ask-leader"};
         problem.commands.clear();
     } else if (old->observation.valid() && isBehindSource(chosen.first(), old->instance)) {
-        problem.action = {u"catch-up-first", problem.what.args};
+        problem.action = {u"catch-up-first", problem.what.args()};
         problem.commands.clear();
         if (!chosen.first()->instance.isReplicating())
             problem.commands = {{u"start-replica"_s, key}};

@@ -58,18 +58,14 @@ bool isSameProblem(const ClusterProblem &one, const Judged &before, const Cluste
 {
     const InstanceKey server = one.servers.value(0), otherServer = other.servers.value(0);
     const bool isOfMaster = server == before.cluster->master()->key() && otherServer == after.cluster->master()->key();
-    return one.what.code == other.what.code && one.severity <= other.severity && (isOfMaster || server == otherServer)
-        && (one.what.args.size() < 2 || one.what.args.last() == other.what.args.last());
+    return one.what.code() == other.what.code() && one.severity <= other.severity
+        && (isOfMaster || server == otherServer)
+        && (one.what.args().size() < 2 || one.what.args().last() == other.what.args().last());
 }
 
 Assessment addedProblems(const Plan &plan, const Judged &before, const Judged &after)
 {
     Assessment added;
-    if (plan.knownLoss > 0)
-        added.problems.append({ClusterState::Warning, {u"transactions-lost", {transactionsText(plan.knownLoss)}}});
-    else if (rules::mayLoseRows(plan))
-        added.problems.append(
-            {ClusterState::Warning, {u"transactions-at-risk", {plan.unknownLoss.value_or(QString())}}});
     if (addsWriter(before, after))
         added.problems.append({ClusterState::Failed, {u"two-writers", {serverNames(after.writers)}}, after.writers});
     for (const ClusterProblem &problem : after.assessment.problems) {
@@ -94,10 +90,16 @@ Assessment addedProblems(const Plan &plan, const Judged &before, const Judged &a
                                    {move.server}});
     }
     std::ranges::stable_sort(added.problems, {}, &ClusterProblem::severity);
+    // A loss comes first, because nothing repairs it.
+    if (plan.knownLoss > 0)
+        added.problems.prepend({ClusterState::Warning, {u"transactions-lost", {transactionsText(plan.knownLoss)}}});
+    else if (rules::mayLoseRows(plan))
+        added.problems.prepend(
+            {ClusterState::Warning, {u"transactions-at-risk", {plan.unknownLoss.value_or(Phrase())}}});
     return added;
 }
 
-QJsonObject afterwardsJson(const Plan &plan, const Wording &danger, const Judged &before, const Judged &after)
+QJsonObject afterwardsJson(const Plan &plan, const Phrase &danger, const Judged &before, const Judged &after)
 {
     QJsonArray servers;
     for (const ServerPtr &server : after.cluster->servers) {
@@ -109,32 +111,32 @@ QJsonObject afterwardsJson(const Plan &plan, const Wording &danger, const Judged
                                {u"readOnly"_s, server->instance.readOnly},
                                {u"moved"_s, !former || former->instance.replication.master != source}};
     }
-    Wording protection;
+    Phrase protection;
     if (after.protection && after.protection->isWanted() && !addsWriter(before, after))
         protection =
-            after.isProtected() ? Wording{u"protected", {toString(after.protection->policy)}} : Wording{u"unprotected"};
+            after.isProtected() ? Phrase{u"protected", {toString(after.protection->policy)}} : Phrase{u"unprotected"};
     const Assessment added = addedProblems(plan, before, after);
     const bool isHarmless = added.problems.isEmpty() && plan.warnings.isEmpty()
-        && (danger.code.isEmpty() || (plan.isSwitch() && danger.code == u"stops-writes"));
+        && (danger.code().isEmpty() || (plan.isSwitch() && danger.code() == u"stops-writes"));
     return {{u"problems"_s, toJson(added).value(u"problems")},
-            {u"allClear"_s, wordingJson(isHarmless ? Wording{u"no-new-problem"} : Wording())},
-            {u"protection"_s, wordingJson(protection)},
+            {u"allClear"_s, messageJson(isHarmless ? Phrase{u"no-new-problem"} : Phrase())},
+            {u"protection"_s, messageJson(protection)},
             {u"servers"_s, servers}};
 }
 
 /// The gravest one; no code for a change that needs only a click.
-Wording dangerOf(const Plan &plan, const Judged &before, const Judged &after)
+Phrase dangerOf(const Plan &plan, const Judged &before, const Judged &after)
 {
     using enum StepKind;
     const QStringList server{plan.order.server.toString()};
     const bool replacesMaster = plan.successor.isValid() && plan.kind != kDeadIntermediateKind;
-    const std::initializer_list<std::pair<bool, Wording>> dangers{
+    const std::initializer_list<std::pair<bool, Phrase>> dangers{
         {plan.order.command == kRebuildCommand || hasStepOf(plan, EraseErrant) || hasStepOf(plan, PurgeLogs),
          {u"destroys", server}},
         {plan.knownLoss > 0, {u"loses", {transactionsText(plan.knownLoss)}}},
         {hasStepOf(plan, SkipTransaction), {u"skips", server}},
         {addsWriter(before, after), {u"adds-writer"}},
-        {!plan.unknownLoss.value_or(QString()).isEmpty(), {u"may-lose"}},
+        {!plan.unknownLoss.value_or(Phrase()).isEmpty(), {u"may-lose"}},
         {after.commitsWait && !before.commitsWait, {u"blocks-commits"}},
         {plan.outage || (!before.writers.isEmpty() && (after.writers.isEmpty() || replacesMaster)), {u"stops-writes"}},
         {hasStepOf(plan, SetWriteable) || replacesMaster,
@@ -142,8 +144,8 @@ Wording dangerOf(const Plan &plan, const Judged &before, const Judged &after)
         {before.isProtected() && !after.isProtected(), {u"ends-protection"}},
         {plan.order.command == u"reset-replica", {u"resets-replication", server}},
     };
-    const auto *found = std::ranges::find(dangers, true, &std::pair<bool, Wording>::first);
-    return found == dangers.end() ? Wording() : found->second;
+    const auto *found = std::ranges::find(dangers, true, &std::pair<bool, Phrase>::first);
+    return found == dangers.end() ? Phrase() : found->second;
 }
 
 } // namespace
@@ -153,16 +155,15 @@ QJsonObject previewJson(const Plan &plan, const FleetSnapshot &fleet, const Poli
     const ClusterPtr cluster = clusterChangedBy(plan, fleet);
     const Judged before = cluster ? judgeOutcome({}, *cluster, fleet, policy, now) : Judged();
     const Judged after = cluster ? judgeOutcome(plan, *cluster, fleet, policy, now) : Judged();
-    const Wording danger = dangerOf(plan, before, after);
+    const Phrase danger = dangerOf(plan, before, after);
     const QString title = cluster ? rules::titleOf(*cluster) : plan.clusterName;
     QJsonObject json = toJson(plan);
-    const auto reasonJson = [&plan](const QString &warning) {
-        const ReasonCode reason = reasonOf({ErrorCode::Conflict, warning, 0, plan.warningReasons.value(warning)});
-        return QJsonObject{{u"code"_s, reason.code}, {u"args"_s, QJsonArray::fromStringList(reason.args)}};
+    const auto reasonOfWarning = [&plan](const Phrase &warning) {
+        return reasonJson(reasonOf({ErrorCode::Conflict, warning, 0, plan.warningReasons.value(warning)}));
     };
-    json.insert(u"warningReasons", arrayOf(plan.warnings, reasonJson));
+    json.insert(u"warningReasons", arrayOf(plan.warnings, reasonOfWarning));
     json.insert(u"deletesUnsaved", plan.deletesUnsaved);
-    json.insert(u"danger", dangerJson(danger, danger.code == u"destroys" ? plan.order.server.toString() : title));
+    json.insert(u"danger", dangerJson(danger, danger.code() == u"destroys" ? plan.order.server.toString() : title));
     // The backend's rows lack what a durability policy is judged by.
     json.insert(u"afterwards",
                 cluster && !isKnownOnlyFromBackend(*cluster->master()) ? afterwardsJson(plan, danger, before, after)
@@ -183,14 +184,14 @@ QStringList afterwardsLines(const QJsonObject &preview)
     return lines;
 }
 
-QJsonValue dangerJson(const Wording &danger, const QString &name)
+QJsonValue dangerJson(const Phrase &danger, const QString &name)
 {
-    QJsonObject json = wordingJson(danger).toObject();
+    QJsonObject json = messageJson(danger).toObject();
     json.insert(u"name", name);
-    return danger.code.isEmpty() ? QJsonValue() : json;
+    return danger.code().isEmpty() ? QJsonValue() : json;
 }
 
-ReasonCode reasonOf(const Error &error)
+Phrase reasonOf(const Error &error)
 {
     using enum ErrorCode;
     static const QMap<ErrorCode, QString> kKinds{{InvalidArgument, u"invalid-argument"_s},
@@ -198,8 +199,8 @@ ReasonCode reasonOf(const Error &error)
                                                  {Conflict, u"conflict"_s},
                                                  {Forbidden, u"forbidden"_s},
                                                  {Storage, u"backend-unavailable"_s}};
-    return error.reason.code.isEmpty() ? ReasonCode{kKinds.value(error.code, u"failed"_s), {error.message}}
-                                       : error.reason;
+    return error.reason.code().isEmpty() ? Phrase{kKinds.value(error.code, u"failed"_s), {error.message}}
+                                         : error.reason;
 }
 
 bool hasStepOf(const Plan &plan, StepKind kind)

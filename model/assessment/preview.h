@@ -13,13 +13,13 @@ namespace baton {
 QJsonObject previewJson(const Plan &plan, const FleetSnapshot &fleet, const Policy &policy, Mono now);
 
 /// The error's own reason, or else its kind, with its message as the argument.
-ReasonCode reasonOf(const Error &error);
+Phrase reasonOf(const Error &error);
 
 /// For a terminal: a line for each problem that the plan of that preview adds.
 QStringList afterwardsLines(const QJsonObject &preview);
 
 /// `name` is what the user types to confirm. Null without a code.
-QJsonValue dangerJson(const Wording &danger, const QString &name);
+QJsonValue dangerJson(const Phrase &danger, const QString &name);
 
 bool hasStepOf(const Plan &plan, StepKind kind);
 

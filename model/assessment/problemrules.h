@@ -41,11 +41,11 @@ QMap<QStringView, Figure> figuresOf(const Explanation &told, const Assessment &a
 bool isDetachedByHand(const Server &server);
 /// The alias, or else the name.
 QString titleOf(const Cluster &cluster);
-Wording startAction(const Server &server);
+Phrase startAction(const Server &server);
 /// For the remedy of a blocker, which names its commands without the program.
-Wording remedyAction(QString remedy, const Phrases &said = {});
+Phrase remedyAction(const Phrase &remedy);
 /// For a master that lacks a replica to acknowledge: `action`, unless a drain keeps one from doing so.
-Wording orUndrain(const Cluster &cluster, const Wording &action);
+Phrase orUndrain(const Cluster &cluster, const Phrase &action);
 bool mayLoseRows(const Plan &failover);
 AdvisedCommand acknowledgeCommand(const Cluster &cluster);
 

@@ -11,82 +11,85 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QString errorOf(int number, const QString &text)
+Phrase errorOf(int number, const QString &text)
 {
     QString said = text.simplified();
     while (said.endsWith(u'.'))
         said.chop(1);
-    return number > 0 ? u"%1 (error %2)"_s.arg(said, QString::number(number)) : said;
+    return number > 0 ? Phrase(u"%1 (error %2)").arg(said, number) : Phrase(said);
 }
 
-QString applierTrouble(const QString &name, const QString &master, const Replication &link)
+Phrase applierTrouble(const QString &name, const QString &master, const Replication &link)
 {
     if (link.lastSqlError.isEmpty())
-        return u"%1 applies nothing of what %2 writes: its SQL thread is stopped."_s.arg(name, master);
-    return u"%1 has stopped applying what %2 writes: %3."_s.arg(
-        name, master, errorOf(link.lastSqlErrno, link.workerError.isEmpty() ? link.lastSqlError : link.workerError));
+        return Phrase(u"%1 applies nothing of what %2 writes: its SQL thread is stopped.").arg(name, master);
+    return Phrase(u"%1 has stopped applying what %2 writes: %3.")
+        .arg(name, master,
+             errorOf(link.lastSqlErrno, link.workerError.isEmpty() ? link.lastSqlError : link.workerError));
 }
 
-QString receiverTrouble(const QString &name, const QString &master, const Replication &link)
+Phrase receiverTrouble(const QString &name, const QString &master, const Replication &link)
 {
     const bool isStopped = link.ioThread == ThreadState::Stopped;
     if (link.lastIoError.isEmpty())
-        return isStopped ? u"%1 receives nothing from %2: its IO thread is stopped."_s.arg(name,
-                                                                                           master)
-                         : QString(); // it is connecting
-    const QString why = errorOf(link.lastIoErrno, link.lastIoError);
+        return isStopped ? Phrase(u"%1 receives nothing from %2: its IO thread is stopped.")
+                               .arg(name,
+                                    master)
+                         : Phrase(); // it is connecting
+    const Phrase why = errorOf(link.lastIoErrno, link.lastIoError);
     if (lacksKeyOfMaster(link))
-        return u"%1 receives nothing from %2: %3. start-replica -i %1 lets it log in with the master's public key."_s
+        return Phrase(
+                   u"%1 receives nothing from %2: %3. start-replica -i %1 lets it log in with the master's public key.")
             .arg(name, master, why);
     if (!isStopped)
-        return u"%1 receives nothing from %2: %3. It tries again by itself."_s.arg(name, master, why);
-    return u"%1 has stopped receiving from %2: %3."_s.arg(name, master, why);
+        return Phrase(u"%1 receives nothing from %2: %3. It tries again by itself.").arg(name, master, why);
+    return Phrase(u"%1 has stopped receiving from %2: %3.").arg(name, master, why);
 }
 
-QString troubleOn(const QString &name, const Replication &link)
+Phrase troubleOn(const QString &name, const Replication &link)
 {
     const QString master = link.master.toString();
     if (link.master.host.startsWith(u"//"))
-        return u"%1 is detached from its master: reattach-replica -i %1 undoes that."_s.arg(name);
-    const QString applier = link.sqlThread == ThreadState::Stopped ? applierTrouble(name, master, link) : QString();
-    const QString receiver = link.ioThread != ThreadState::Running ? receiverTrouble(name, master, link) : QString();
+        return Phrase(u"%1 is detached from its master: reattach-replica -i %1 undoes that.").arg(name);
+    const Phrase applier = link.sqlThread == ThreadState::Stopped ? applierTrouble(name, master, link) : Phrase();
+    const Phrase receiver = link.ioThread != ThreadState::Running ? receiverTrouble(name, master, link) : Phrase();
     // Threads that are both stopped without an error are started by the same command: one sentence is enough.
     const bool isOneStory = link.lastSqlError.isEmpty() && link.lastIoError.isEmpty();
     return applier.isEmpty() || (isOneStory && !receiver.isEmpty()) ? receiver
         : receiver.isEmpty()                                        ? applier
-                                                                    : applier + u' ' + receiver;
+                                                                    : Phrases{applier, receiver}.join(u" ");
 }
 
 /// Baton's commands act on the main channel only, so the remedy for another one is SQL.
-QString troubleOnOtherChannel(const Instance &server, const Replication &link)
+Phrase troubleOnOtherChannel(const Instance &server, const Replication &link)
 {
     const bool hasSqlError = link.sqlThread == ThreadState::Stopped && !link.lastSqlError.isEmpty();
-    const QString error =
+    const Phrase error =
         hasSqlError ? errorOf(link.lastSqlErrno, link.lastSqlError) : errorOf(link.lastIoErrno, link.lastIoError);
-    const QString subject = u"Channel '%1' of %2 does not replicate from %3"_s.arg(link.channel, server.key.toString(),
-                                                                                   link.master.toString());
+    const Phrase subject = Phrase(u"Channel '%1' of %2 does not replicate from %3")
+                               .arg(link.channel, server.key.toString(), link.master.toString());
     if (link.ioThread != ThreadState::Stopped && link.sqlThread != ThreadState::Stopped)
-        return error.isEmpty() ? QString() : u"%1: %2. It tries again by itself."_s.arg(subject, error);
+        return error.isEmpty() ? Phrase() : Phrase(u"%1: %2. It tries again by itself.").arg(subject, error);
     const QString start = (server.version.isMariaDb()               ? u"START SLAVE '%1'"_s
                                : server.version.isAtLeast(8, 0, 22) ? u"START REPLICA FOR CHANNEL '%1'"_s
                                                                     : u"START SLAVE FOR CHANNEL '%1'"_s)
                               .arg(QString(link.channel).replace(u'\\', uR"(\\)"_s).replace(u'\'', u"''"_s));
-    return error.isEmpty() ? u"%1: it is stopped. Run there: %2;"_s.arg(subject, start)
-                           : u"%1: %2. Fix that, and run there: %3;"_s.arg(subject, error, start);
+    return error.isEmpty() ? Phrase(u"%1: it is stopped. Run there: %2;").arg(subject, start)
+                           : Phrase(u"%1: %2. Fix that, and run there: %3;").arg(subject, error, start);
 }
 
 } // namespace
 
-QString replicationTrouble(const Server &server)
+Phrase replicationTrouble(const Server &server)
 {
     if (!server.observation.valid() || !server.instance.isReplica())
         return {};
     const Instance &instance = server.instance;
-    QStringList troubles{describeStall(instance), troubleOn(server.key().toString(), instance.replication)};
+    Phrases troubles{describeStall(instance), troubleOn(server.key().toString(), instance.replication)};
     for (const Replication &link : instance.otherChannels)
         troubles << troubleOnOtherChannel(instance, link);
     troubles.removeAll(QString());
-    return troubles.join(u' ');
+    return troubles.join(u" ");
 }
 
 bool lacksLogs(const Replication &link)

@@ -7,7 +7,7 @@
 namespace baton {
 
 /// Why a replica that answers does not replicate, in sentences; empty where it does. Pure.
-QString replicationTrouble(const Server &server);
+Phrase replicationTrouble(const Server &server);
 
 /// Replicas report this when the master no longer has the binary logs that they need. The backend keeps only the text of an error.
 bool lacksLogs(const Replication &link);

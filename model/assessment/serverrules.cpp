@@ -9,6 +9,7 @@
 #include "model/gtid/transactions.h"
 #include "model/membership/memberidentity.h"
 #include "model/membership/relatives.h"
+#include "model/planning/changes/rejoining.h"
 #include "model/planning/repair/repairneeds.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/drainedservers.h"
@@ -23,10 +24,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The server's name is the first argument.
-ClusterProblem warningAbout(const Server &server, QStringView code, const QStringList &details = {},
-                            const Wording &action = {})
+ClusterProblem warningAbout(const Server &server, QStringView code, const Phrases &details = {},
+                            const Phrase &action = {})
 {
-    return {ClusterState::Warning, {code, QStringList{server.key().toString()} + details}, {server.key()}, action};
+    return {ClusterState::Warning, {code, Phrases{server.key().toString()} + details}, {server.key()}, action};
 }
 
 QString untagLine(const Server &server)
@@ -49,7 +50,7 @@ ClusterProblem unfinishedRebuildProblem(const Server &server)
 }
 
 /// A replica's start can delete its relay log. Baton cannot rule that out, because it does not know the settings of the next start.
-Wording actionForDownReplica(const Cluster &cluster, const Server &replica, const ServerPtr &source)
+Phrase actionForDownReplica(const Cluster &cluster, const Server &replica, const ServerPtr &source)
 {
     if (!source || source->observation.valid() || replica.observation.contact == Contact::Alive
         || !lastCommitOf(cluster, *source).unreachable.contains(replica.key()))
@@ -79,7 +80,7 @@ std::optional<ClusterProblem> replicationProblem(const Cluster &cluster, const S
         source && !source->observation.valid() && (source == cluster.master() || !hasOwnDowntime(source->marks));
     if (!replica.observation.valid() || threadRepairOf(replica) || (isAtSource && !hasSqlError))
         return std::nullopt;
-    const QString trouble = replicationTrouble(replica);
+    const Phrase trouble = replicationTrouble(replica);
     if (trouble.isEmpty())
         return replica.instance.isReplicating() ? std::nullopt : std::optional(warningAbout(replica, u"connecting"));
     ClusterProblem problem = warningAbout(replica, u"not-replicating", {trouble});
@@ -98,7 +99,7 @@ std::optional<ClusterProblem> replicationProblem(const Cluster &cluster, const S
     }
     if (!hasSqlError)
         return problem;
-    problem.what.code = u"sql-error";
+    problem.what = {u"sql-error", problem.what.args()};
     problem.action = {u"fix-sql-error", {replica.key().toString()}};
     return withRebuild(problem);
 }
@@ -107,7 +108,7 @@ void addErrant(const Server &replica, Found &found)
 {
     const Instance &instance = replica.instance;
     const auto namesErrant = [&instance](const ClusterProblem &one) {
-        return one.what.code == u"old-master-written" && one.servers.contains(instance.key);
+        return one.what.code() == u"old-master-written" && one.servers.contains(instance.key);
     };
     if (replica.observation.valid() && !instance.gtidErrant.isEmpty()
         && std::ranges::none_of(found.independent, namesErrant))
@@ -128,23 +129,24 @@ void addReplica(const Explanation &told, const Server &replica, Found &found)
 }
 
 /// Why Baton does not repair that server by itself.
-Wording obstacleAt(const Explanation &told, const Server &server)
+Phrase obstacleAt(const Explanation &told, const Server &server)
 {
     const auto found =
         std::ranges::find(told.repairs, server.key(), [](const Explanation::Repair &one) { return one.server->key(); });
     if (found == told.repairs.end())
         return {};
-    return found->failure.isEmpty() ? remedyAction(found->obstacle) : Wording{u"remove-this-cause", {found->failure}};
+    return found->failure.isEmpty() ? remedyAction(found->obstacle) : Phrase{u"remove-this-cause", {found->failure}};
 }
 
 ClusterProblem refusedRejoinProblem(const Explanation::Stray &stray, QStringView code, const InstanceKey &master)
 {
     const Error &refusal = stray.mayRejoin.error();
-    if (refusal.reason.code != u"needs-rebuild")
+    if (refusal.reason.code() != u"needs-rebuild")
         return warningAbout(*stray.server, code, {refusal.message}, {u"fix-first"});
-    const QStringList &args = refusal.reason.args; // five if it has errant transactions
-    const QString why =
-        args.size() < 5 ? refusal.message : toClause({u"needs-rebuild", {args[0], args[1], args[4], args[3]}});
+    const Phrases &args = refusal.reason.args();
+    const Phrase why = errantTransactionsIn(refusal.reason).isEmpty()
+        ? refusal.message
+        : Phrase{u"needs-rebuild", {args[0], args[1], args[4], args[3]}};
     ClusterProblem problem = withRebuild(warningAbout(*stray.server, code, {why}, {u"fix-or-copy-rows"}));
     if (master.isValid() && isDetachedByHand(*stray.server)) // no record tells a rebuild its cluster
         problem.riskyCommand = AdvisedCommand{u"rebuild"_s, stray.server->key(), {}, {{u"from"_s, master.toString()}}};
@@ -212,14 +214,14 @@ ClusterProblem lostReplicaProblem(const Explanation &told, const Explanation::St
     if (isDetachedByHand(server) && server.instance.replication.master.host.isEmpty())
         return resetReplicaProblem(lost, told.cluster->master()->key());
     if (isDetachedByHand(server)) {
-        ClusterProblem problem = warningAbout(
-            server, u"detached-replica", {}, server.observation.valid() ? Wording{u"check-stop"} : startAction(server));
+        ClusterProblem problem = warningAbout(server, u"detached-replica", {},
+                                              server.observation.valid() ? Phrase{u"check-stop"} : startAction(server));
         const InstanceKey source = server.instance.replication.master.reattached();
         const bool isReplaced = told.cluster->formerNames.contains(source.toString()) && !told.cluster->find(source);
         if (server.observation.valid() && isReplaced)
             return withRejoin(problem, lost, u"lost-replica-cannot-rejoin", told.cluster->master()->key());
         if (server.observation.valid() && !lost.mayRejoin.ok()
-            && lost.mayRejoin.error().reason.code == u"needs-rebuild")
+            && lost.mayRejoin.error().reason.code() == u"needs-rebuild")
             problem.consequences << refusedRejoinProblem(lost, u"reset-replica-cannot-rejoin", {}).what;
         if (server.observation.valid())
             problem.commands = {{u"reattach-replica-master-host"_s, server.key()}};
@@ -297,7 +299,7 @@ void addStrays(const Explanation &told, Found &found)
             problems << warningAbout(*server, u"repair-failing", {failure}, {u"remove-cause"});
         else if (!problem.isEmpty())
             problems << warningAbout(*server, u"repair-pending", {problem},
-                                     obstacle.isEmpty() ? Wording{u"wait"} : remedyAction(obstacle));
+                                     obstacle.isEmpty() ? Phrase{u"wait"} : remedyAction(obstacle));
     }
 }
 

@@ -4,6 +4,7 @@
 // The state, the label and the roles of each server.
 #include "model/assessment/problemrules.h"
 #include "model/durability/eligibility.h"
+#include "model/planning/changes/rejoining.h"
 #include "model/topology/drainedservers.h"
 
 #include <algorithm>
@@ -61,31 +62,31 @@ ServerIndex serversOfCluster(const Explanation &told)
 }
 
 /// No code if the problem is not that server's own.
-Wording labelOf(const ClusterProblem &problem, const InstanceKey &key, const ServerPtr &server)
+Phrase labelOf(const ClusterProblem &problem, const InstanceKey &key, const ServerPtr &server)
 {
-    const Wording &what = problem.what;
-    if (key != problem.servers.first() && what.code != u"split-brain")
+    const Phrase &what = problem.what;
+    if (key != problem.servers.first() && what.code() != u"split-brain")
         return {};
     const bool isOfRecord =
-        what.code == u"lost-transactions" || what.code == u"hook-failed" || what.code == u"hooks-not-undone";
-    if (server && !server->observation.valid() && !isOfRecord && what.code != u"rebuild-running") {
+        what.code() == u"lost-transactions" || what.code() == u"hook-failed" || what.code() == u"hooks-not-undone";
+    if (server && !server->observation.valid() && !isOfRecord && what.code() != u"rebuild-running") {
         const Contact contact = server->observation.contact;
-        return {contact == Contact::Alive        ? QStringView(u"is-unreadable")
-                    : what.code == u"not-probed" ? QStringView(u"is-unprobed")
-                                                 : u"is-down"};
+        return {contact == Contact::Alive          ? QStringView(u"is-unreadable")
+                    : what.code() == u"not-probed" ? QStringView(u"is-unprobed")
+                                                   : u"is-down"};
     }
-    const QStringView code = what.code == u"analysis" ? QStringView(what.args.last()) : what.code;
+    const QStringView code = what.code() == u"analysis" ? QStringView(what.args().last()) : QStringView(what.code());
     const auto *row = std::ranges::find(kLabels, code, &LabelRow::problem);
     if (row == kLabels.end())
         return {};
-    return {row->label, row->label == u"is-lagging" ? what.args.mid(1) : QStringList()};
+    return {row->label, row->label == u"is-lagging" ? Phrases(what.args().mid(1)) : Phrases()};
 }
 
 void takeProblem(const ClusterProblem &problem, const ServerIndex &servers, QMap<InstanceKey, ServerVerdict> &verdicts)
 {
     for (const InstanceKey &key : problem.servers) {
-        const Wording label = labelOf(problem, key, servers.value(key));
-        if (label.code.isEmpty())
+        const Phrase label = labelOf(problem, key, servers.value(key));
+        if (label.code().isEmpty())
             continue;
         ServerVerdict &verdict = verdicts[key];
         if (problem.severity < verdict.state.value_or(ClusterState::Ok)) {
@@ -105,10 +106,14 @@ QList<QStringView> rolesOf(const Server &server, const Explanation &told)
     const ServerPtr source = told.cluster->find(server.instance.replication.master);
     const bool isAwaited =
         isManaged ? protection->acknowledgers.contains(key) : source && source->instance.semiSync.masterStatus;
-    const DrainPhase drain = drainPhaseOf(server);
-    const auto needsRebuild = [&key](const Explanation::Stray &one) {
-        return one.server->key() == key && !one.mayRejoin.ok() && one.mayRejoin.error().reason.code == u"needs-rebuild";
+    const auto revokes = [&key](const ClusterProblem &one) {
+        return one.what.code() == u"drain-not-safe" && one.servers.contains(key);
     };
+    const bool isRevoked = mayBeSwitchedOff(server) && std::ranges::any_of(told.drainProblems, revokes);
+    const DrainPhase drain = isRevoked ? DrainPhase::Draining : drainPhaseOf(server);
+    const QList<Explanation::Stray> strays = told.oldMasters + told.lostReplicas;
+    const auto stray = std::ranges::find(strays, key, [](const Explanation::Stray &one) { return one.server->key(); });
+    const Phrase refusal = stray == strays.cend() || stray->mayRejoin.ok() ? Phrase() : stray->mayRejoin.error().reason;
     const std::initializer_list<std::pair<bool, QStringView>> all{
         {isMaster, u"master"},
         {responds && !server.instance.readOnly, u"writable"},
@@ -118,8 +123,8 @@ QList<QStringView> rolesOf(const Server &server, const Explanation &told)
         {drain == DrainPhase::Draining, u"draining"},
         {drain == DrainPhase::Safe, u"drained"},
         {drain == DrainPhase::Returning, u"undraining"},
-        {!server.instance.gtidErrant.isEmpty(), u"errant"},
-        {std::ranges::any_of(told.oldMasters + told.lostReplicas, needsRebuild), u"needs-rebuild"},
+        {!server.instance.gtidErrant.isEmpty() || !errantTransactionsIn(refusal).isEmpty(), u"errant"},
+        {refusal.code() == u"needs-rebuild", u"needs-rebuild"},
     };
     QList<QStringView> roles;
     for (const auto &[applies, role] : all) {

@@ -4,7 +4,7 @@
 
 #include "model/api/wholecommands.h"
 #include "model/assessment/alertrules.h"
-#include "model/text/placeholders.h"
+#include "model/base/placeholders.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/drainedservers.h"
 
@@ -25,7 +25,7 @@ struct AlertCause {
     const AlertKind &kind() const { return *rule->alert.kind; }
     QString name() const
     {
-        const QStringList &args = problem->what.args;
+        const QStringList &args = problem->what.args();
         return rule->alert.name.isEmpty() ? args.value(args.size() - 1) : rule->alert.name.toString();
     }
 };
@@ -132,8 +132,9 @@ QList<const ClusterProblem *> problemsToName(const QList<AlertCause> &causes)
 QString blockerAmong(const QList<const ClusterProblem *> &problems)
 {
     static const QList<QStringView> kCodes{u"recovery-blocked", u"recovery-pending", u"backend-unavailable"};
-    const auto found = std::ranges::find_if(problems, [](const auto *one) { return kCodes.contains(one->what.code); });
-    return found == problems.cend() ? u"not-actionable"_s : (*found)->what.args.last();
+    const auto found =
+        std::ranges::find_if(problems, [](const auto *one) { return kCodes.contains(one->what.code()); });
+    return found == problems.cend() ? u"not-actionable"_s : QString((*found)->what.args().last());
 }
 
 QString shortened(const QString &text, qsizetype most)
@@ -144,13 +145,13 @@ QString shortened(const QString &text, qsizetype most)
 QString problemSentences(const ClusterProblem &problem)
 {
     constexpr qsizetype kMostOfProblem = 300; // it may quote a statement
-    QString text = shortened(withWholeCommands(toText(problem.what)).simplified(), kMostOfProblem);
-    for (const Wording &consequence : problem.consequences.mid(0, 1))
-        text += u' ' + withWholeCommands(toText(consequence));
-    if (!problem.action.code.isEmpty())
-        text += u" Next: "_s + toText(problem.action);
+    QString text = shortened(withWholeCommands(toSentence(problem.what)).simplified(), kMostOfProblem);
+    for (const Phrase &consequence : problem.consequences.mid(0, 1))
+        text += u' ' + withWholeCommands(toSentence(consequence));
+    if (!problem.action.code().isEmpty())
+        text += u" Next: "_s + toSentence(problem.action);
     if (problem.riskyCommand)
-        text += u" Otherwise: `%1`. %2"_s.arg(shellLine(*problem.riskyCommand), toText(problem.price));
+        text += u" Otherwise: `%1`. %2"_s.arg(shellLine(*problem.riskyCommand), toSentence(problem.price));
     return text;
 }
 
@@ -175,7 +176,7 @@ QString titleOfAlert(const QList<AlertCause> &causes)
     QSet<QString> subjects; // a drain is a problem of each of its clusters, and a proxy has a route for each
     for (const AlertCause &cause : causes)
         subjects << (cause.problem->servers.isEmpty() ? cause.assessment->cluster : QString())
-                + cause.problem->what.args.value(0);
+                + cause.problem->what.args().value(0);
     return subjects.size() > 1 && !first.kind().titleOfMany.isEmpty()
         ? withArguments(first.kind().titleOfMany, {QString::number(subjects.size())})
         : withArguments(first.rule->alert.title.isEmpty() ? first.kind().title : first.rule->alert.title,

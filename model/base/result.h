@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QStringList>
+#include "model/base/phrase.h"
+
 #include <optional>
 #include <utility>
 
@@ -22,28 +23,18 @@ enum class ErrorCode {
     Internal,   ///< a defect of ours
 };
 
-/// What a program decides by, instead of a message's text. api.md lists the codes that clients get.
-struct ReasonCode {
-    QString code{}; ///< empty if there is none
-    QStringList args{};
-    bool operator==(const ReasonCode &) const = default;
-};
-
 /// A failure in words, for a person. `native` is the MySQL client or server error number, 0 where there is none.
 struct Error {
     ErrorCode code = ErrorCode::Internal;
-    QString message;
+    Phrase message;
     int native = 0;
-    ReasonCode reason{};
+    Phrase reason{}; ///< what a program decides by; api.md lists the codes that clients get
 
     /// The same error with what was being done in front: "context: message".
-    Error within(const QString &context) const
+    Error within(const Phrase &context) const { return {code, {u"%1: %2", {context, message}}, native, reason}; }
+    Error because(QStringView reasonCode, const Phrases &args = {}) const
     {
-        return {code, context + QStringLiteral(": ") + message, native, reason};
-    }
-    Error because(QStringView reasonCode, const QStringList &args = {}) const
-    {
-        return {code, message, native, {reasonCode.toString(), args}};
+        return {code, message, native, {reasonCode, args}};
     }
     friend bool operator==(const Error &, const Error &) = default;
 };

@@ -2,9 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/base/phrase.h"
 #include "model/base/time.h"
-
-#include <QString>
 
 namespace baton {
 
@@ -20,7 +19,7 @@ enum class WriteHindrance {
 struct WriteTrouble {
     WriteHindrance hindrance = WriteHindrance::None;
     Mono since = kNever;
-    QString text; ///< in words, without ages: it stays the same as long as the trouble does
+    Phrase text; ///< in words, without ages: it stays the same as long as the trouble does
     explicit operator bool() const { return hindrance != WriteHindrance::None; }
     friend bool operator==(const WriteTrouble &, const WriteTrouble &) = default;
 };

@@ -19,7 +19,7 @@ QString zoneOf(const ServerConfig &config)
 }
 
 /// `consequence` takes the candidate's setting and the master's value.
-Verdict lowerLimit(const Subject &s, const QString &name, const QString &consequence)
+Verdict lowerLimit(const Subject &s, const QString &name, const Phrase &consequence)
 {
     if (s.config.number(name) >= s.all.masterConfig.number(name))
         return {};
@@ -57,7 +57,7 @@ Verdict version(const Subject &s)
     if (isSameSeries && own.patch() == master.patch())
         return {};
     return Advice{
-        QStringLiteral("It runs %1 and the master %2, so a failover changes the version for applications and replicas.")
+        Phrase(u"It runs %1 and the master %2, so a failover changes the version for applications and replicas.")
             .arg(own.text(), master.text()),
         QStringLiteral("Upgrade all servers to the same version, replicas first."),
         isSameSeries ? CheckSeverity::Info : CheckSeverity::Warning};
@@ -69,7 +69,7 @@ Verdict untestedVersion(const Subject &s)
     if (!own.isAtLeast(own.isMariaDb() ? 12 : 10))
         return {};
     return Advice{
-        QStringLiteral("Baton supports %1 only by its documentation, and has never been run with it.").arg(own.text()),
+        Phrase(u"Baton supports %1 only by its documentation, and has never been run with it.").arg(own.text()),
         QStringLiteral("Try a switchover and a failover on a test cluster of that version."), CheckSeverity::Info};
 }
 
@@ -104,8 +104,8 @@ Verdict timeZone(const Subject &s)
     // The system's zone is an abbreviation such as CST, which is no value for time_zone.
     const bool isAbbreviation = s.all.masterConfig.value(name) == u"SYSTEM" && wanted != u"+00:00";
     return Advice{
-        QStringLiteral(
-            "Its time zone (%1) is not the master's (%2), so NOW() and TIMESTAMP values can shift after a failover.")
+        Phrase(
+            u"Its time zone (%1) is not the master's (%2), so NOW() and TIMESTAMP values can shift after a failover.")
             .arg(zoneOf(s.config), wanted),
         isAbbreviation
             ? QStringLiteral("Give its host the master's time zone, and restart it with default_time_zone=SYSTEM.")
@@ -123,22 +123,21 @@ Verdict characterSet(const Subject &s)
     };
     if (collationOf(s.config) == collationOf(master))
         return {};
-    return Advice{
-        QStringLiteral("With %1 (master: %2), new databases store or compare text differently after a failover.")
-            .arg(s.setting(collation), master.value(collation)),
-        s.set({{charset, master.value(charset)}, {collation, master.value(collation)}})};
+    return Advice{Phrase(u"With %1 (master: %2), new databases store or compare text differently after a failover.")
+                      .arg(s.setting(collation), master.value(collation)),
+                  s.set({{charset, master.value(charset)}, {collation, master.value(collation)}})};
 }
 
 Verdict maxConnections(const Subject &s)
 {
     return lowerLimit(s, u"max_connections"_s,
-                      QStringLiteral("With %1 (master: %2), it can refuse clients after a failover."));
+                      Phrase(u"With %1 (master: %2), it can refuse clients after a failover."));
 }
 
 Verdict packetSize(const Subject &s)
 {
     return lowerLimit(s, u"max_allowed_packet"_s,
-                      QStringLiteral("With %1 (master: %2), large statements fail after a failover."));
+                      Phrase(u"With %1 (master: %2), large statements fail after a failover."));
 }
 
 Verdict bufferPool(const Subject &s)
@@ -150,7 +149,7 @@ Verdict bufferPool(const Subject &s)
     // Not SET GLOBAL: the host may lack the memory.
     const QString wanted = QString::number(s.all.masterConfig.number(name));
     return Advice{
-        QStringLiteral("With %1 (master: %2), it may be too slow for the master's load.").arg(s.setting(name), wanted),
+        Phrase(u"With %1 (master: %2), it may be too slow for the master's load.").arg(s.setting(name), wanted),
         u"my.cnf: %1=%2"_s.arg(name, wanted)};
 }
 
@@ -160,9 +159,8 @@ Verdict eventScheduler(const Subject &s)
     const QString own = s.config.value(name);
     if (s.all.masterConfig.value(name) != u"ON" || own == u"ON")
         return {};
-    return Advice{
-        QStringLiteral("With %1, the master's scheduled events do not run after a failover.").arg(s.setting(name)),
-        own == u"DISABLED" ? s.setAtStart(name, u"ON"_s) : s.set(name, u"ON"_s)};
+    return Advice{Phrase(u"With %1, the master's scheduled events do not run after a failover.").arg(s.setting(name)),
+                  own == u"DISABLED" ? s.setAtStart(name, u"ON"_s) : s.set(name, u"ON"_s)};
 }
 
 Verdict filters(const Subject &s)
@@ -173,12 +171,11 @@ Verdict filters(const Subject &s)
     if (found.isEmpty())
         return {};
     if (s.isMaster)
-        return Advice{QStringLiteral("Its filters (%1) keep writes out of the binlog, so a failover loses them.")
-                          .arg(found.first()),
-                      QStringLiteral("Remove the filters from my.cnf, restart it, and rebuild its replicas.")};
-    return Advice{
-        QStringLiteral("Its filters (%1) leave out data, so it cannot replace the master.").arg(found.join(u"; ")),
-        QStringLiteral("Remove the filters and rebuild it, or list it in PromotionIgnoreHostnameFilters.")};
+        return Advice{
+            Phrase(u"Its filters (%1) keep writes out of the binlog, so a failover loses them.").arg(found.first()),
+            QStringLiteral("Remove the filters from my.cnf, restart it, and rebuild its replicas.")};
+    return Advice{Phrase(u"Its filters (%1) leave out data, so it cannot replace the master.").arg(found.join(u"; ")),
+                  QStringLiteral("Remove the filters and rebuild it, or list it in PromotionIgnoreHostnameFilters.")};
 }
 
 Verdict accounts(const Subject &s)
@@ -194,9 +191,9 @@ Verdict accounts(const Subject &s)
         [&](const QString &account) { return reported.contains(hasHosts ? account.section(u'@', 0, -2) : account); });
     if (missing.isEmpty() || s.isBehind())
         return {};
-    return Advice{QStringLiteral("It lacks accounts of the master (%1), which cannot log in after a failover.")
-                      .arg(abridged(missing)),
-                  copyAccounts()};
+    return Advice{
+        Phrase(u"It lacks accounts of the master (%1), which cannot log in after a failover.").arg(abridged(missing)),
+        copyAccounts()};
 }
 
 Verdict replicationAccount(const Subject &s)
@@ -204,10 +201,9 @@ Verdict replicationAccount(const Subject &s)
     const QStringList missing = missingReplicationUsers(s);
     if (missing.isEmpty() || s.isBehind())
         return {};
-    return Advice{
-        QStringLiteral("It lacks replication accounts (%1), so the other replicas cannot connect after a failover.")
-            .arg(abridged(missing)),
-        copyAccounts(), CheckSeverity::Critical};
+    return Advice{Phrase(u"It lacks replication accounts (%1), so the other replicas cannot connect after a failover.")
+                      .arg(abridged(missing)),
+                  copyAccounts(), CheckSeverity::Critical};
 }
 
 } // namespace baton::doctor

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/doctor/check.h"
 
+#include "model/base/phrasejson.h"
 #include "model/json/jsonwriter.h"
 #include "model/text/printable.h"
 
@@ -48,8 +49,8 @@ void writeChecks(JsonWriter &out, const QList<Check> &checks)
         for (const InstanceKey &key : check.servers)
             out.text(key.toString());
         out.endArray();
-        out.text("consequence", check.consequence);
-        out.text("remedy", check.remedy);
+        out.phrase("consequence", check.consequence);
+        out.phrase("remedy", check.remedy);
         out.endObject();
     }
     out.endArray();
@@ -68,8 +69,8 @@ QList<Check> readChecks(const QJsonArray &array)
         }
         for (const auto &server : one[u"servers"].toArray())
             check.servers << InstanceKey::fromString(server.toString()).valueOr({});
-        check.consequence = one[u"consequence"].toString();
-        check.remedy = one[u"remedy"].toString();
+        check.consequence = phraseIn(one, u"consequence"_s);
+        check.remedy = phraseIn(one, u"remedy"_s);
         checks << check;
     }
     return checks;

@@ -24,8 +24,8 @@ struct Check {
     QString rule;
     CheckSeverity severity = CheckSeverity::Warning;
     QList<InstanceKey> servers;
-    QString consequence;
-    QString remedy; ///< for each of the servers: SQL, `my.cnf: …`, a command, or a sentence
+    Phrase consequence;
+    Phrase remedy; ///< for each of the servers: SQL, `my.cnf: …`, a command, or a sentence
     friend bool operator==(const Check &, const Check &) = default;
 };
 

@@ -196,10 +196,10 @@ void addResult(QList<Check> &checks, QStringView rule, const InstanceKey &server
 }
 
 /// On a replica, a GRANT would be an errant transaction.
-QString remedyOf(const ServerConfig::Failure &failure)
+Phrase remedyOf(const ServerConfig::Failure &failure)
 {
-    return failure.grant.isEmpty() ? QStringLiteral("Fix this error: %1").arg(failure.error)
-                                   : QStringLiteral("Run on the master: %1").arg(failure.grant + u';');
+    return failure.grant.isEmpty() ? Phrase(u"Fix this error: %1").arg(failure.error)
+                                   : Phrase(u"Run on the master: %1").arg(failure.grant + u';');
 }
 
 /// Whether the rule has what it needs of that server. If not, adds an unknown result.
@@ -208,9 +208,8 @@ bool isReadable(const DoctorRule &rule, const InstanceKey &server, const ServerC
     const auto failure = config.failures.constFind(rule.needs);
     if (failure == config.failures.cend())
         return true;
-    addResult(
-        checks, kUnknownRule, server,
-        {QStringLiteral("The rule %1 could not be checked.").arg(rule.name), remedyOf(*failure), CheckSeverity::Info});
+    addResult(checks, kUnknownRule, server,
+              {Phrase(u"The rule %1 could not be checked.").arg(rule.name), remedyOf(*failure), CheckSeverity::Info});
     return false;
 }
 
@@ -226,14 +225,14 @@ std::vector<Subject> subjectsOf(const Overview &all, const ServerConfigs &config
             addResult(
                 checks, kUnreachableRule, key,
                 {QStringLiteral("Baton cannot query it, so it is not checked and cannot take part in a failover."),
-                 error.isEmpty() ? QStringLiteral("Check that it is running and reachable.") : remedyOf({error}),
+                 error.isEmpty() ? Phrase(u"Check that it is running and reachable.") : remedyOf({error}),
                  server->marks.downtime || isExcusedByDrain(*server) ? CheckSeverity::Info : CheckSeverity::Critical});
         } else if (server->instance.isBinlogServer()) {
             continue;
         } else if (config == configs.cend() || config->variables.isEmpty()) {
             addResult(checks, kUnknownRule, key,
                       {QStringLiteral("Its settings have not been read, so no rule was checked."),
-                       config == configs.cend() ? command(u"doctor"_s, key)
+                       config == configs.cend() ? Phrase(command(u"doctor"_s, key))
                                                 : remedyOf(config->failures.value(Part::Variables)),
                        CheckSeverity::Info});
         } else {
@@ -255,9 +254,9 @@ Verdict adviceOf(const DoctorRule &rule, const Subject &s)
         const auto severity = rule.name == u"bypass-read-only" ? CheckSeverity::Info : CheckSeverity::Warning;
         const GateVerdict &said = problem.verdict;
         if (!advice)
-            advice = Advice{QStringLiteral("In a failover: %1.").arg(said.why),
-                            said.remedy.isEmpty() ? QStringLiteral("Correct this on the server.")
-                                                  : QStringLiteral("Run on the master: %1").arg(said.remedy + u';'),
+            advice = Advice{Phrase(u"In a failover: %1.").arg(said.why),
+                            said.remedy.isEmpty() ? Phrase(u"Correct this on the server.")
+                                                  : Phrase(u"Run on the master: %1").arg(said.remedy + u';'),
                             severity};
         if (problem.isBlocker())
             advice->severity = CheckSeverity::Critical;
@@ -374,7 +373,7 @@ Cure cureOf(const Examination &examination)
     return cure;
 }
 
-QString obstacleToPolicy(const Cluster &cluster, const Server &master, const Policy &policy)
+Phrase obstacleToPolicy(const Cluster &cluster, const Server &master, const Policy &policy)
 {
     Server cured = master;
     cured.instance.semiSync.available = cured.instance.logBin = true;

@@ -57,7 +57,7 @@ QList<Check> checkCluster(const Examination &examination);
 Cure cureOf(const Examination &examination);
 
 /// Why the cluster cannot have a durability policy, even after the remedies of cureOf(); empty if it can.
-QString obstacleToPolicy(const Cluster &cluster, const Server &master, const Policy &policy);
+Phrase obstacleToPolicy(const Cluster &cluster, const Server &master, const Policy &policy);
 
 /// Leaves out what the text, the blockers or the warnings of `readiness` say already.
 QList<Check> withoutRepeats(QList<Check> checks, const Readiness &readiness);

@@ -18,7 +18,7 @@ Verdict syncBinlog(const Subject &s)
     if (!s.instance.logBin || isUnread || s.config.number(name) == 1)
         return {};
     return Advice{
-        QStringLiteral("With %1, a host crash can drop committed transactions from the binlog.").arg(s.setting(name)),
+        Phrase(u"With %1, a host crash can drop committed transactions from the binlog.").arg(s.setting(name)),
         s.set(name, u"1"_s)};
 }
 
@@ -38,7 +38,7 @@ Verdict flushLog(const Subject &s)
     // A Galera node recovers from the other nodes. MariaDB's 3 is as durable as 1.
     if (s.instance.group.isGalera || s.config.number(name) == 1 || s.config.number(name) == 3)
         return {};
-    return Advice{QStringLiteral("With %1, a host crash can lose the last second of commits.").arg(s.setting(name)),
+    return Advice{Phrase(u"With %1, a host crash can lose the last second of commits.").arg(s.setting(name)),
                   s.set(name, u"1"_s)};
 }
 
@@ -69,10 +69,9 @@ Verdict unfinishedRebuild(const Subject &s)
     const bool isIdle = s.instance.readOnly && !s.instance.replicaRunning();
     if (!isIdle || !(s.config.hasFailedClone || isPartlyRebuilt(s.server)))
         return {};
-    return Advice{
-        QStringLiteral("Its rebuild has not finished, so it may lack data."),
-        QStringLiteral("Do not start its replication, and do not make it writable. To see what to do, run: %1")
-            .arg(command(u"-c explain"_s, s.instance.key))};
+    return Advice{QStringLiteral("Its rebuild has not finished, so it may lack data."),
+                  Phrase(u"Do not start its replication, and do not make it writable. To see what to do, run: %1")
+                      .arg(command(u"-c explain"_s, s.instance.key))};
 }
 
 Verdict skipReplicaStart(const Subject &s)
@@ -102,7 +101,7 @@ Verdict binlogProgram(const Subject &s)
             ? QStringLiteral("A rebuild cannot save the transactions that only an old master has.")
             : QStringLiteral(
                 "The installed mysqlbinlog fails on tagged GTIDs, so a rebuild may be unable to save transactions."),
-        QStringLiteral("Install %1 in the PATH of every Baton node. The package %2 has it.")
+        Phrase(u"Install %1 in the PATH of every Baton node. The package %2 has it.")
             .arg(binlogProgramName(program), binlogProgramPackage(program)),
         policy.hasHooksToRebuild && policy.rejoinOldMaster ? CheckSeverity::Warning : CheckSeverity::Info};
 }
@@ -124,7 +123,7 @@ Verdict rebuildHook(const Subject &s)
 {
     if (!s.config.failedRebuildTrial.isEmpty())
         return Advice{
-            QStringLiteral("This node cannot rebuild it or copy from it. The trial of the rebuild hook has failed %1")
+            Phrase(u"This node cannot rebuild it or copy from it. The trial of the rebuild hook has failed %1")
                 .arg(s.config.failedRebuildTrial),
             QStringLiteral(
                 "Fix that on every Baton node. To repeat the trial: sudo baton hooks --try RebuildOldMasterProcesses")};

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// One that cureOf() leaves out, because Baton or the remedy of another rule ends the cause.
-Remedy textOnly(const QString &text)
+Remedy textOnly(const Phrase &text)
 {
     Remedy remedy;
     remedy.text = text;
@@ -40,8 +40,8 @@ Verdict adviseOfPolicy(const Subject &s)
     if (s.all.candidates.isEmpty() || s.instance.belongsToGroup()
         || configuredDurability(s.all.cluster, s.all.policy).isNamed)
         return {};
-    if (const QString why = obstacleToPolicy(s.all.cluster, s.server, s.all.policy); !why.isEmpty())
-        return Advice{QStringLiteral("The cluster cannot have a durability policy, because %1.").arg(why),
+    if (const Phrase why = obstacleToPolicy(s.all.cluster, s.server, s.all.policy); !why.isEmpty())
+        return Advice{Phrase(u"The cluster cannot have a durability policy, because %1.").arg(why),
                       textOnly(QStringLiteral("Change that, or set Durability to unmanaged for this cluster.")),
                       CheckSeverity::Info};
     Remedy remedy = textOnly(QStringLiteral(
@@ -65,11 +65,11 @@ Verdict riskOfCutLink(const Subject &s)
     if (places.size() != 1 || 2 * sites.count(*places.cbegin()) <= sites.size())
         return {};
     return Advice{
-        QStringLiteral(
-            "Commits wait if %1 is lost, and also if only the link to it is cut. In that case Baton promotes a server there, so releasing the commits makes two masters.")
+        Phrase(
+            u"Commits wait if %1 is lost, and also if only the link to it is cut. In that case Baton promotes a server there, so releasing the commits makes two masters.")
             .arg(*places.cbegin()),
-        QStringLiteral(
-            "Run one raft node in each of three data centres. Until then, release commits only when you know that %1 is down.")
+        Phrase(
+            u"Run one raft node in each of three data centres. Until then, release commits only when you know that %1 is down.")
             .arg(*places.cbegin())};
 }
 
@@ -85,13 +85,12 @@ Verdict placeOfBaton(const Subject &s)
         : QStringLiteral("Run Baton and its backend outside the master's data centre.");
     if (2 * notThere > sites.size())
         return Advice{
-            QStringLiteral(
-                "It is not known whether Baton survives the loss of %1, because DataCenterPattern does not place its hosts.")
+            Phrase(
+                u"It is not known whether Baton survives the loss of %1, because DataCenterPattern does not place its hosts.")
                 .arg(own),
             textOnly(remedy), CheckSeverity::Info};
     return Advice{
-        QStringLiteral("Baton depends on the master's data centre %1, so nobody fails over when that is lost.")
-            .arg(own),
+        Phrase(u"Baton depends on the master's data centre %1, so nobody fails over when that is lost.").arg(own),
         remedy};
 }
 
@@ -109,7 +108,7 @@ Verdict durability(const Subject &s)
     if (protection.reason == u"not-begun" && lastCommitOf(s.all.cluster, s.server).hasLosslessSettings)
         return Advice{QStringLiteral("No record shows that the durability policy is in effect."), textOnly(start),
                       CheckSeverity::Info};
-    const QString otherwise = protection.blocksFailover ? command(u"-c explain"_s, s.instance.key) : start;
+    const Phrase otherwise = protection.blocksFailover ? command(u"-c explain"_s, s.instance.key) : start;
     return Advice{protectionLines(protection).first().trimmed() + u' ' + protection.ifServerFails,
                   textOnly(protection.remedy.isEmpty() ? otherwise : protection.remedy),
                   protection.blocksFailover         ? CheckSeverity::Critical
@@ -133,8 +132,8 @@ Verdict dataCenters(const Subject &s)
     if (std::ranges::none_of(s.all.cluster.servers, isElsewhere) || std::ranges::all_of(s.all.replicas, isElsewhere))
         return riskOfCutLink(s);
     return Advice{
-        QStringLiteral(
-            "Replicas in the master's data centre %1 can acknowledge, so losing it stops writes until it is back or you accept a possible loss.")
+        Phrase(
+            u"Replicas in the master's data centre %1 can acknowledge, so losing it stops writes until it is back or you accept a possible loss.")
             .arg(s.instance.dataCenter),
         QStringLiteral(
             "Set DurabilityAcrossDataCenters. Each commit then waits for a round trip to another data centre."),
@@ -159,7 +158,7 @@ Verdict failureDomain(const Subject &s)
                           "Start or repair a replica that runs elsewhere, and move it directly below the master."))};
     return Advice{
         toText(places.first()),
-        textOnly(QStringLiteral("To survive that, run a replica elsewhere, and set %1.")
+        textOnly(Phrase(u"To survive that, run a replica elsewhere, and set %1.")
                      .arg(places.first().kind == SharedPlace::Kind::DataCenter ? u"DurabilityAcrossDataCenters"_s
                                                                                : u"DurabilityFailureDomain"_s)),
         CheckSeverity::Info};
@@ -170,9 +169,9 @@ Verdict singleAcknowledger(const Subject &s)
     const Protection &protection = s.all.protection;
     if (!s.isMaster || protection.state != ProtectionState::Protected || protection.acknowledgers.size() != 1)
         return {};
-    return Advice{QStringLiteral("Only %1 acknowledges, so commits wait if it fails.")
-                      .arg(protection.acknowledgers.first().toString()),
-                  textOnly(QStringLiteral("Add a replica, or repair one.")), CheckSeverity::Info};
+    return Advice{
+        Phrase(u"Only %1 acknowledges, so commits wait if it fails.").arg(protection.acknowledgers.first().toString()),
+        textOnly(QStringLiteral("Add a replica, or repair one.")), CheckSeverity::Info};
 }
 
 Verdict waitCount(const Subject &s)
@@ -182,8 +181,7 @@ Verdict waitCount(const Subject &s)
     if (!s.isMaster || !s.all.isManaged || count <= kPolicySemiSync.waitCount)
         return {};
     return Advice{
-        QStringLiteral(
-            "Its semi-sync was set to wait for %1 replicas. Under the durability policy, a commit waits for one.")
+        Phrase(u"Its semi-sync was set to wait for %1 replicas. Under the durability policy, a commit waits for one.")
             .arg(count),
         textOnly(QStringLiteral("To keep that number, set Durability to unmanaged for this cluster.")),
         CheckSeverity::Info};

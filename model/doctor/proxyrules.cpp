@@ -21,8 +21,8 @@ static QString proxiesWith(const Subject &s, bool ProxyFacts::*fact)
 
 Advice wrongRoute(const ProxyFacts &proxy)
 {
-    return {QStringLiteral("Applications may not reach the right server through %1: %2.").arg(proxy.name, proxy.error),
-            QStringLiteral("Fix that cause, and check that the Baton service runs. It then updates %1 by itself.")
+    return {Phrase(u"Applications may not reach the right server through %1: %2.").arg(proxy.name, proxy.error),
+            Phrase(u"Fix that cause, and check that the Baton service runs. It then updates %1 by itself.")
                 .arg(proxy.name)};
 }
 
@@ -31,11 +31,10 @@ Verdict proxyRestart(const Subject &s)
     const QString proxies = proxiesWith(s, &ProxyFacts::forgetsAddress);
     if (proxies.isEmpty())
         return {};
-    return Advice{
-        QStringLiteral("If %1 is reloaded or restarted while Baton is down, it forgets the master, and writes stop.")
-            .arg(proxies),
-        QStringLiteral("Load baton.lua in HAProxy, as this command shows: %1")
-            .arg(u"baton proxy haproxy "_s + shellWord(s.all.cluster.alias))};
+    return Advice{Phrase(u"If %1 is reloaded or restarted while Baton is down, it forgets the master, and writes stop.")
+                      .arg(proxies),
+                  Phrase(u"Load baton.lua in HAProxy, as this command shows: %1")
+                      .arg(u"baton proxy haproxy "_s + shellWord(s.all.cluster.alias))};
 }
 
 Verdict proxySocket(const Subject &s)
@@ -43,9 +42,8 @@ Verdict proxySocket(const Subject &s)
     const QString proxies = proxiesWith(s, &ProxyFacts::hidesOldWorkers);
     if (proxies.isEmpty())
         return {};
-    return Advice{
-        QStringLiteral("After a reload of %1, a failover cannot end the sessions of its old process.").arg(proxies),
-        QStringLiteral("Give Baton the master socket of HAProxy instead of a stats socket.")};
+    return Advice{Phrase(u"After a reload of %1, a failover cannot end the sessions of its old process.").arg(proxies),
+                  QStringLiteral("Give Baton the master socket of HAProxy instead of a stats socket.")};
 }
 
 Verdict proxyRetries(const Subject &s)
@@ -54,8 +52,7 @@ Verdict proxyRetries(const Subject &s)
     if (proxies.isEmpty())
         return {};
     return Advice{
-        QStringLiteral(
-            "%1 repeats an autocommit statement whose connection it loses, so a failover can write a row twice.")
+        Phrase(u"%1 repeats an autocommit statement whose connection it loses, so a failover can write a row twice.")
             .arg(proxies),
         QStringLiteral("Set mysql-query_retries_on_failure=0 in ProxySQL, unless all writes are safe to repeat."),
         CheckSeverity::Info};
@@ -68,8 +65,8 @@ Verdict proxyKills(const Subject &s)
     if (proxies.isEmpty() || !s.instance.version.isMariaDb() || !(s.all.isManaged || s.instance.semiSync.masterEnabled))
         return {};
     return Advice{
-        QStringLiteral(
-            "%1 kills the session of a client that disconnects. MariaDB then reports other waiting commits as successful, so a failover can lose them.")
+        Phrase(
+            u"%1 kills the session of a client that disconnects. MariaDB then reports other waiting commits as successful, so a failover can lose them.")
             .arg(proxies),
         QStringLiteral("Set mysql-kill_backend_connection_when_disconnect=false in ProxySQL.")};
 }
@@ -80,8 +77,8 @@ Verdict proxyCluster(const Subject &s)
     if (proxies.isEmpty() || proxiesWith(s, &ProxyFacts::followsReadOnly).isEmpty())
         return {};
     return Advice{
-        QStringLiteral(
-            "%1 copies its servers from other ProxySQL nodes. One that has missed a failover can make the old master a writer on all of them.")
+        Phrase(
+            u"%1 copies its servers from other ProxySQL nodes. One that has missed a failover can make the old master a writer on all of them.")
             .arg(proxies),
         QStringLiteral(
             "Set admin-cluster_mysql_servers_diffs_before_sync=0 in each ProxySQL, and let Baton update them all."),
@@ -95,13 +92,13 @@ Verdict heldTraffic(const Subject &s)
     if (!s.isMaster || missing.isEmpty())
         return {};
     return Advice{QStringLiteral("A proxy does not hold traffic, so its clients get errors during a switchover."),
-                  QStringLiteral("Prepare the proxy as switchover.md says, and set %1.").arg(missing.join(u", ")),
+                  Phrase(u"Prepare the proxy as switchover.md says, and set %1.").arg(missing.join(u", ")),
                   CheckSeverity::Info};
 }
 
 Verdict proxyDrain(const Subject &s)
 {
-    QStringList warnings;
+    Phrases warnings;
     bool isSetting = false;
     for (const ProxyFacts &proxy : s.isMaster ? s.all.proxies : QList<ProxyFacts>()) {
         if (!proxy.error.isEmpty())
@@ -111,7 +108,7 @@ Verdict proxyDrain(const Subject &s)
     }
     if (warnings.isEmpty())
         return {};
-    return Advice{QStringLiteral("Clients can get errors during a switchover: %1.").arg(warnings.join(u"; ")),
+    return Advice{Phrase(u"Clients can get errors during a switchover: %1.").arg(warnings.join(u"; ")),
                   QStringLiteral("See \"Holding traffic\" in switchover.md."),
                   isSetting ? CheckSeverity::Warning : CheckSeverity::Info};
 }

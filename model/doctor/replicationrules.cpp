@@ -36,7 +36,7 @@ Remedy setHeartbeat(const Subject &s)
 
 Verdict noCandidate(const Subject &s)
 {
-    QStringList reasons;
+    Phrases reasons;
     for (const ServerProblem &problem : s.all.problems) {
         if (problem.rule == u"no-candidate" && problem.server == s.instance.key)
             reasons << problem.verdict.why;
@@ -48,7 +48,7 @@ Verdict noCandidate(const Subject &s)
             QStringLiteral("No replica was found that could take over, so writes stop when this master fails."),
             QStringLiteral("Add a replica with a binlog and without filters, or name a disconnected one with -i."),
             CheckSeverity::Critical};
-    return Advice{QStringLiteral("Writes stop when this master fails: %1.").arg(reasons.join(u"; ")),
+    return Advice{Phrase(u"Writes stop when this master fails: %1.").arg(reasons.join(u"; ")),
                   command(u"doctor remedies"_s, s.instance.key), CheckSeverity::Critical};
 }
 
@@ -73,8 +73,8 @@ Verdict binlogReaders(const Subject &s)
     if (s.config.unidentifiedReaders <= 0)
         return {};
     return Advice{
-        QStringLiteral(
-            "%1 of its binlog readers were not found as replicas, so they are neither checked nor moved in a failover.")
+        Phrase(
+            u"%1 of its binlog readers were not found as replicas, so they are neither checked nor moved in a failover.")
             .arg(s.config.unidentifiedReaders),
         QStringLiteral(
             "Set report_host and report_port on each replica, or silence this rule for backup and CDC clients.")};
@@ -93,7 +93,7 @@ Verdict replicationStopped(const Subject &s)
         std::ranges::any_of(s.all.candidates, [](const ServerPtr &one) { return one->instance.replicaRunning(); });
     return Advice{
         QStringLiteral("Its IO thread or SQL thread is not running, so it falls behind and can be lost in a failover."),
-        QStringLiteral("Fix any error in its replica status, then run: %1")
+        Phrase(u"Fix any error in its replica status, then run: %1")
             .arg(u"%1; %2;"_s.arg(s.config.statements.stopReplication, s.config.statements.startReplication)),
         s.isCandidate && !isAnyRunning ? CheckSeverity::Critical : CheckSeverity::Warning};
 }
@@ -136,10 +136,9 @@ Verdict heartbeat(const Subject &s)
     const std::optional<double> period = s.config.heartbeatSeconds;
     if (!period || isSourceDown(s) || (*period > 0 && *period < double(s.config.number(kNetTimeout))))
         return {};
-    return Advice{
-        QStringLiteral("With a heartbeat period of %1 s and %2, it cannot tell an idle master from a dead one.")
-            .arg(QString::number(*period), s.setting(kNetTimeout)),
-        setHeartbeat(s)};
+    return Advice{Phrase(u"With a heartbeat period of %1 s and %2, it cannot tell an idle master from a dead one.")
+                      .arg(QString::number(*period), s.setting(kNetTimeout)),
+                  setHeartbeat(s)};
 }
 
 Verdict netTimeout(const Subject &s)
@@ -150,8 +149,7 @@ Verdict netTimeout(const Subject &s)
         s.set({{kNetTimeout, QString::number(kRecommendedNetTimeout)}}, {}, setHeartbeat(s).text.chopped(1));
     remedy += setHeartbeat(s);
     return Advice{
-        QStringLiteral(
-            "With %1, a broken connection goes unnoticed for that many seconds while the replica reports no lag.")
+        Phrase(u"With %1, a broken connection goes unnoticed for that many seconds while the replica reports no lag.")
             .arg(s.setting(kNetTimeout)),
         remedy};
 }
@@ -190,7 +188,7 @@ Verdict binlogRetention(const Subject &s)
     const qint64 days = 2 * behind / kSecondsPerDay + 1;
     const QString &name = usesSeconds ? inSeconds : inDays;
     return Advice{
-        QStringLiteral("With %1, binlogs can be purged that a lagging or delayed replica still needs after a failover.")
+        Phrase(u"With %1, binlogs can be purged that a lagging or delayed replica still needs after a failover.")
             .arg(s.setting(name)),
         s.set(name, QString::number(usesSeconds ? days * kSecondsPerDay : days)),
         kept <= behind ? CheckSeverity::Critical : CheckSeverity::Warning};
@@ -266,8 +264,8 @@ Verdict errant(const Subject &s)
         QStringLiteral(
             "It has errant transactions, which can break replication or spread to other servers in a failover."),
         s.instance.version.isMariaDb()
-            ? QStringLiteral("Save the data that only this replica has, then rebuild it from its master.")
-            : QStringLiteral("Rebuild it, or if its data equals the master's, run: %1")
+            ? Phrase(u"Save the data that only this replica has, then rebuild it from its master.")
+            : Phrase(u"Rebuild it, or if its data equals the master's, run: %1")
                   .arg(command(u"-c gtid-errant-inject-empty"_s, s.instance.key)),
         CheckSeverity::Critical};
 }
@@ -292,13 +290,13 @@ Verdict missingTransactions(const Subject &s)
     const QString consequence =
         QStringLiteral("It has lost transactions that other servers have, and cannot get them again.");
     if (const Status kept = checkKeepsGtids(s.server); !kept.ok())
-        return Advice{consequence, kept.error().message + u'.', CheckSeverity::Critical};
+        return Advice{consequence, Phrase(u"%1.").arg(kept.error().message), CheckSeverity::Critical};
     if (!s.instance.readOnly)
         return {};
     if (const Status complete = s.isMaster ? checkHasSentTransactions(s.all.cluster, s.server)
                                            : checkHasOwnTransactions(s.server, s.all.master);
         !complete.ok())
-        return Advice{consequence, complete.error().message + u'.', CheckSeverity::Critical};
+        return Advice{consequence, Phrase(u"%1.").arg(complete.error().message), CheckSeverity::Critical};
     if (s.isMaster || (!mayHaveDiscardedOwn(s.instance, s.all.master) && !hasResumedWithoutOwn(s.server, s.all.master)))
         return {};
     return Advice{
@@ -314,7 +312,7 @@ Verdict failoverBrake(const Subject &s)
     if (!s.isMaster || s.all.policy.brakeMasters > 0 || fleet.clusters < kLargeFleet
         || fleet.firstCluster != s.all.cluster.name)
         return {};
-    return Advice{QStringLiteral("A network fault could start failovers in %1 clusters at once.").arg(fleet.clusters),
+    return Advice{Phrase(u"A network fault could start failovers in %1 clusters at once.").arg(fleet.clusters),
                   QStringLiteral("Set FailoverBrakeMasters to the most masters that share one host or rack."),
                   CheckSeverity::Info};
 }

@@ -59,13 +59,12 @@ Verdict readOnlyRestart(const Subject &s)
         return {};
     Remedy remedy = s.setAtStart(kReadOnly, u"ON"_s);
     if (!s.all.policy.recoverNonWriteableMaster && !s.all.isManaged)
-        remedy.text +=
-            (remedy.text.contains(u" -- ") ? u"; "_s : u" -- "_s) + u"also set %1 in Baton"_s.arg(kRepairKey);
+        remedy.text = remedy.text + (remedy.text.contains(u" -- ") ? u"; "_s : u" -- "_s)
+            + u"also set %1 in Baton"_s.arg(kRepairKey);
     for (const ProxyFacts &proxy : s.all.proxies) {
         if (proxy.followsReadOnly)
-            return Advice{
-                QStringLiteral("It is writable after a restart, and %1 then sends it writes.").arg(proxy.name), remedy,
-                CheckSeverity::Critical};
+            return Advice{Phrase(u"It is writable after a restart, and %1 then sends it writes.").arg(proxy.name),
+                          remedy, CheckSeverity::Critical};
     }
     return Advice{
         QStringLiteral("It is writable after a restart, which risks split brain while another server is the master."),
@@ -93,11 +92,10 @@ Verdict noWriter(const Subject &s)
         return {};
     const QString consequence = QStringLiteral("The master is read-only, so no server accepts writes.");
     if (const Status complete = checkHasSentTransactions(s.all.cluster, s.server); !complete.ok())
-        return Advice{consequence, complete.error().message + u'.', CheckSeverity::Critical};
-    return Advice{
-        consequence,
-        QStringLiteral("If it is the right master, run: %1").arg(command(u"-c set-writeable"_s, s.instance.key)),
-        CheckSeverity::Critical};
+        return Advice{consequence, Phrase(u"%1.").arg(complete.error().message), CheckSeverity::Critical};
+    return Advice{consequence,
+                  Phrase(u"If it is the right master, run: %1").arg(command(u"-c set-writeable"_s, s.instance.key)),
+                  CheckSeverity::Critical};
 }
 
 Verdict splitBrain(const Subject &s)
@@ -105,7 +103,7 @@ Verdict splitBrain(const Subject &s)
     if (!s.isMaster || s.instance.readOnly || s.all.cluster.otherMasters.isEmpty())
         return {};
     return Advice{
-        QStringLiteral("%1 is a writable master of the same cluster (split brain), so their data diverges.")
+        Phrase(u"%1 is a writable master of the same cluster (split brain), so their data diverges.")
             .arg(s.all.cluster.otherMasters.first().toString()),
         QStringLiteral("Make the one read-only that the applications do not use. `baton explain` has the command."),
         CheckSeverity::Critical};
@@ -117,7 +115,7 @@ Verdict detached(const Subject &s)
         || s.instance.belongsToGroup())
         return {};
     return Advice{QStringLiteral("It is read-only and has neither a source nor replicas, so it gets no writes."),
-                  QStringLiteral("If it is an old master, run: %1").arg(command(u"-c rejoin"_s, s.instance.key)),
+                  Phrase(u"If it is an old master, run: %1").arg(command(u"-c rejoin"_s, s.instance.key)),
                   CheckSeverity::Critical};
 }
 
@@ -140,8 +138,8 @@ Verdict oldMasterAccount(const Subject &s)
             continue;
         if (config.deniedReplicationUser == user)
             return Advice{
-                QStringLiteral(
-                    "%1 denies the password that Baton has for %2, so this server stays detached after a switchover or failover.")
+                Phrase(
+                    u"%1 denies the password that Baton has for %2, so this server stays detached after a switchover or failover.")
                     .arg(candidate->key().toString(), user),
                 s.all.policy.credentialsQuery.isEmpty()
                     ? QStringLiteral(
@@ -151,7 +149,7 @@ Verdict oldMasterAccount(const Subject &s)
         // The addresses that Baton knows count only if they are those that the replicas connect from.
         if (isMissing || (!admits(config, user, s.server) && admits(s.config, user, *candidate)))
             return Advice{
-                QStringLiteral("It could not log in to %1 as %2, so it stays detached after a switchover or failover.")
+                Phrase(u"It could not log in to %1 as %2, so it stays detached after a switchover or failover.")
                     .arg(candidate->key().toString(), user),
                 QStringLiteral("Create that account for its address on the master, with REPLICATION SLAVE.")};
     }
@@ -164,7 +162,7 @@ Verdict retryCount(const Subject &s)
     const Replication &link = s.instance.replication;
     if (link.retryCount == 0 || link.retryCount * link.connectRetrySeconds >= kShortest || !s.instance.replicaRunning())
         return {};
-    return Advice{QStringLiteral("Its IO thread gives up when its source has been down for %1 s.")
+    return Advice{Phrase(u"Its IO thread gives up when its source has been down for %1 s.")
                       .arg(link.retryCount * link.connectRetrySeconds),
                   s.changeSource(u"RETRY_COUNT=86400"_s)};
 }
@@ -183,7 +181,7 @@ Verdict memoryTables(const Subject &s)
 {
     if (s.config.memoryTables.isEmpty())
         return {};
-    return Advice{QStringLiteral("A restart empties its MEMORY tables (%1), which gives a replica errant transactions.")
+    return Advice{Phrase(u"A restart empties its MEMORY tables (%1), which gives a replica errant transactions.")
                       .arg(abridged(s.config.memoryTables)),
                   QStringLiteral("Convert them to InnoDB on the master.")};
 }
@@ -203,10 +201,9 @@ Verdict nativePassword(const Subject &s)
 {
     if (!s.isMaster || s.config.nativePasswordAccounts.isEmpty())
         return {};
-    return Advice{
-        QStringLiteral("Accounts with mysql_native_password (%1) cannot log in after an upgrade to MySQL 8.4.")
-            .arg(abridged(s.config.nativePasswordAccounts)),
-        QStringLiteral("Before the upgrade, change them to caching_sha2_password."), CheckSeverity::Info};
+    return Advice{Phrase(u"Accounts with mysql_native_password (%1) cannot log in after an upgrade to MySQL 8.4.")
+                      .arg(abridged(s.config.nativePasswordAccounts)),
+                  QStringLiteral("Before the upgrade, change them to caching_sha2_password."), CheckSeverity::Info};
 }
 
 } // namespace baton::doctor

@@ -146,8 +146,7 @@ Verdict restartUnderPolicy(const Subject &s)
 
 Advice setAtRunTime(const Subject &s, const QString &name)
 {
-    return {QStringLiteral("%1 was set at run time, so a restart reverts it unless my.cnf has it too.")
-                .arg(s.setting(name)),
+    return {Phrase(u"%1 was set at run time, so a restart reverts it unless my.cnf has it too.").arg(s.setting(name)),
             s.setAtStart(name, s.config.value(name)), CheckSeverity::Info};
 }
 
@@ -249,8 +248,8 @@ Verdict semiSyncTimeout(const Subject &s)
     if (!semiSyncWorks(s.all) || !s.config.variables.contains(kAckTimeout) || timeout >= kLosslessTimeoutMs)
         return {};
     return Advice{
-        QStringLiteral(
-            "As master it stops waiting for replicas after %1 ms, so a network partition can lose committed writes.")
+        Phrase(
+            u"As master it stops waiting for replicas after %1 ms, so a network partition can lose committed writes.")
             .arg(timeout),
         tighten(s, {{kAckTimeout, QString::number(kLosslessTimeoutMs)}})};
 }
@@ -316,8 +315,8 @@ Verdict binlogNumber(const Subject &s)
     if (number >= first && isSettled)
         return {};
     return Advice{
-        QStringLiteral(
-            "Semi-sync stops waiting when a master passes binary log %1, so a failover can then lose committed writes.")
+        Phrase(
+            u"Semi-sync stops waiting when a master passes binary log %1, so a failover can then lose committed writes.")
             .arg(first - 1),
         isMariaDb ? QStringLiteral(
             "If it is the master, switch over. Then reset its binary logs, as the manual's page on server settings shows.")
@@ -370,7 +369,7 @@ Verdict semiSyncRestart(const Subject &s)
         if (!isSafe(variable.value) && !(isFlag && s.isMaster))
             continue;
         if (variable.atStart && !isSafe(*variable.atStart))
-            return Advice{QStringLiteral("A restart sets %1=%2, and a failover can then lose committed writes.")
+            return Advice{Phrase(u"A restart sets %1=%2, and a failover can then lose committed writes.")
                               .arg(variable.name, *variable.atStart),
                           s.setAtStart(name, isFlag ? u"ON"_s : variable.value)};
         if (variable.isSetAtRunTime && !isFlag && !doubt) // Baton sets the flag at run time, whatever my.cnf has

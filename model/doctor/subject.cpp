@@ -81,7 +81,7 @@ Remedy Subject::set(const Assignments &assignments, const QString &before, const
     remedy.text = canPersist() && !isOfPlugin ? joined(statements.replaceInStrings(u"SET GLOBAL "_s, u"SET PERSIST "_s))
                                               : joined(statements) + u" -- my.cnf: "_s + lines.join(u", ");
     if (remedy.statements.size() > 1 && isOfPlugin)
-        remedy.text.prepend(remedy.statements.first().second + u' ');
+        remedy.text = remedy.statements.first().second + u' ' + remedy.text;
     return remedy;
 }
 

@@ -29,11 +29,12 @@ struct Overview {
 struct Remedy {
     Remedy() = default;
     /// One that a person has to carry out.
-    Remedy(const QString &sentence)
+    Remedy(const Phrase &sentence)
         : text(sentence)
         , statements{{CureStage::ByHand, sentence}} {} // NOLINT(google-explicit-constructor)
+    Remedy(const QString &sentence) : Remedy(Phrase(sentence)) {}
 
-    QString text;
+    Phrase text;
     QList<std::pair<CureStage, QString>> statements;
     QMap<QString, QString> options; ///< for the my.cnf of every server
     QStringList keys;               ///< members of Baton's configuration, such as `"RejoinOldMaster": true`
@@ -90,7 +91,7 @@ QString enabledKey(const QString &key);
 QString abridged(const QStringList &names);
 
 struct Advice {
-    QString consequence;
+    Phrase consequence;
     Remedy remedy;
     CheckSeverity severity = CheckSeverity::Warning;
 };

@@ -54,9 +54,9 @@ struct DrainedCluster {
     QString name, title;
     QList<InstanceKey> servers{}; ///< the selected ones, in order
     DrainState state = DrainState::Working;
-    Wording why{};                     ///< unless it is done
+    Phrase why{};                      ///< unless it is done
     QList<ChangeOrder> changes{};      ///< those that are left
-    QList<Wording> notes{};            ///< what the drain gives up
+    Phrases notes{};                   ///< what the drain gives up
     bool needsConsent = false;         ///< one of them needs --allow-unprotected
     bool isGivingUpProtection = false; ///< it has that consent, and nothing is left to move
     Wall waitsSince{};
@@ -67,8 +67,8 @@ struct DrainedCluster {
 struct DrainStatus {
     Drain drain;
     DrainState state = DrainState::Working;
-    Wording why{};          ///< what concerns no single cluster
-    QList<Wording> notes{}; ///< likewise; only in a preview
+    Phrase why{};    ///< what concerns no single cluster
+    Phrases notes{}; ///< likewise; only in a preview
     QList<DrainedCluster> clusters{};
     bool isReady = false; ///< it is safe once its servers have their tags
     /// By replica and source: an undrained replica has caught up when it has got there.

@@ -50,7 +50,7 @@ FleetSnapshot asDraining(Cluster cluster, const DrainSelection &selection, const
 class DrainForecast
 {
 public:
-    DrainForecast(FleetSnapshot fleet, const QSet<InstanceKey> &off, QMap<InstanceKey, Wording> unreliable,
+    DrainForecast(FleetSnapshot fleet, const QSet<InstanceKey> &off, QMap<InstanceKey, Phrase> unreliable,
                   const Policy &policy, DrainedCluster &result)
         : m_fleet(std::move(fleet))
         , m_before(cluster())
@@ -62,12 +62,12 @@ public:
     }
 
     /// The first obstacle; no code if there is none.
-    Wording run()
+    Phrase run()
     {
         for (const auto stage : {&DrainForecast::checkServers, &DrainForecast::checkGroup, &DrainForecast::moveReplicas,
                                  &DrainForecast::moveMaster, &DrainForecast::checkPolicy, &DrainForecast::checkSemiSync,
                                  &DrainForecast::checkCandidates}) {
-            if (Wording obstacle = (this->*stage)(); !obstacle.code.isEmpty())
+            if (Phrase obstacle = (this->*stage)(); !obstacle.code().isEmpty())
                 return obstacle;
         }
         noteRestarts();
@@ -88,14 +88,14 @@ private:
         }
     }
 
-    Wording apply(ChangeOrder order)
+    Phrase apply(ChangeOrder order)
     {
         const Result<Plan> plan = planChange(m_fleet, order, m_policy);
         if (!plan)
             return rules::remedyAction(plan.error().message);
         order.destination = plan->successor.isValid() ? plan->successor : order.destination;
         m_result.changes << order;
-        for (const QString &warning : plan->warnings)
+        for (const Phrase &warning : plan->warnings)
             m_result.notes << rules::remedyAction(warning);
         const auto addresses = m_fleet.addresses;
         m_fleet = fleetAfter(*plan, *cluster(), m_fleet, m_policy);
@@ -103,7 +103,7 @@ private:
         return {};
     }
 
-    Wording checkServers()
+    Phrase checkServers()
     {
         for (const ServerPtr &server : m_before->servers) {
             const QStringList name{server->key().toString()};
@@ -117,7 +117,7 @@ private:
         return {};
     }
 
-    Wording checkGroup()
+    Phrase checkGroup()
     {
         const ServerPtr writer = m_before->master();
         if (!writer->instance.belongsToGroup())
@@ -133,12 +133,12 @@ private:
         const bool losesMember = staying < members;
         members = std::max(members, writer->instance.group.view.size());
         return losesMember && 2 * staying <= members
-            ? Wording{u"drain-group-quorum", {QString::number(staying), QString::number(members)}}
-            : Wording();
+            ? Phrase{u"drain-group-quorum", {QString::number(staying), QString::number(members)}}
+            : Phrase();
     }
 
     /// Drained replicas move too, or the loss of their source would start a recovery.
-    Wording moveReplicas()
+    Phrase moveReplicas()
     {
         const InstanceKey master = m_before->master()->key();
         QList<ServerPtr> servers = m_before->servers;
@@ -152,8 +152,8 @@ private:
             above.removeIf([this](const InstanceKey &key) {
                 return m_off.contains(key) || m_unreliable.contains(key) || isInDrainNow(key);
             });
-            if (Wording obstacle = apply({u"relocate"_s, server->key(), above.value(0, master)});
-                !obstacle.code.isEmpty())
+            if (Phrase obstacle = apply({u"relocate"_s, server->key(), above.value(0, master)});
+                !obstacle.code().isEmpty())
                 return obstacle;
         }
         return {};
@@ -166,7 +166,7 @@ private:
     }
 
     /// Whether the new master may commit alone is decided by the state after the switchover.
-    Wording moveMaster()
+    Phrase moveMaster()
     {
         const ServerPtr master = cluster()->master();
         if (!isOff(*master))
@@ -185,7 +185,7 @@ private:
         return {u"drain-no-healthy-candidate", {master->key().toString()}};
     }
 
-    Wording checkPolicy()
+    Phrase checkPolicy()
     {
         const ClusterPtr after = cluster();
         const ServerPtr master = after->master();
@@ -220,12 +220,12 @@ private:
             record.replicas.insert(replica->key(), {});
         for (const SharedPlace &place : sharedPlacesOf(*after, *after->master(), &record)) {
             if (place.isRuledOut)
-                m_result.notes.append({kCodes.at(size_t(place.kind)), {after->master()->key().toString()}});
+                m_result.notes << Phrase(kCodes.at(size_t(place.kind)), {after->master()->key().toString()});
         }
     }
 
     /// For semi-sync that Baton does not manage.
-    Wording checkSemiSync()
+    Phrase checkSemiSync()
     {
         const ClusterPtr after = cluster();
         for (const ServerPtr &source : after->servers) {
@@ -256,7 +256,7 @@ private:
         });
     }
 
-    Wording checkCandidates()
+    Phrase checkCandidates()
     {
         const ClusterPtr after = cluster();
         if (m_result.needsConsent || after->master()->instance.belongsToGroup() || hasCandidate(*after, false)
@@ -286,7 +286,7 @@ private:
     FleetSnapshot m_fleet;
     const ClusterPtr m_before;
     const QSet<InstanceKey> &m_off;
-    const QMap<InstanceKey, Wording> m_unreliable; ///< before any change, because a forecast assumes that plans succeed
+    const QMap<InstanceKey, Phrase> m_unreliable; ///< before any change, because a forecast assumes that plans succeed
     const Policy &m_policy;
     DrainedCluster &m_result;
 };
@@ -361,7 +361,7 @@ DrainedCluster forecastDrain(const ConcernedCluster &concerned, const DrainSelec
         result.why = DrainForecast(asDraining(cluster, selection, off, fleet), off,
                                    unreliableServers(concerned.cluster, fleet, policy), policy, result)
                          .run();
-    if (!result.why.code.isEmpty()) {
+    if (!result.why.code().isEmpty()) {
         result.state = DrainState::Blocked;
         result.changes.clear();
         result.notes.removeIf(std::not_fn(namesUnreliableServer));
@@ -377,7 +377,7 @@ bool isGoingOff(const BatonHost &host, const Drain &drain, const QList<Drain> &a
            });
 }
 
-Wording obstacleInBaton(const Drain &drain, const QList<Drain> &all, const BatonHosts &baton)
+Phrase obstacleInBaton(const Drain &drain, const QList<Drain> &all, const BatonHosts &baton)
 {
     if (!baton.allKnowDrains)
         return {u"drain-old-node"};
@@ -389,8 +389,8 @@ Wording obstacleInBaton(const Drain &drain, const QList<Drain> &all, const Baton
         baton.nodes, [&](const BatonHost &one) { return one.responds && !isGoingOff(one, drain, all); });
     if (own == baton.nodes.cend() || (baton.isRaft ? 2 * staying > baton.nodes.size() : staying > 0))
         return {};
-    return baton.isRaft ? Wording{u"drain-quorum", {QString::number(staying), QString::number(baton.nodes.size())}}
-                        : Wording{u"drain-last-node", {own->names.first()}};
+    return baton.isRaft ? Phrase{u"drain-quorum", {QString::number(staying), QString::number(baton.nodes.size())}}
+                        : Phrase{u"drain-last-node", {own->names.first()}};
 }
 
 } // namespace baton

@@ -35,6 +35,6 @@ DrainedCluster forecastDrain(const ConcernedCluster &concerned, const DrainSelec
 /// Whether a node is on a host that goes off with this drain.
 bool isGoingOff(const BatonHost &host, const Drain &drain, const QList<Drain> &all);
 /// Why Baton could not go on without those hosts; no code if it could.
-Wording obstacleInBaton(const Drain &drain, const QList<Drain> &all, const BatonHosts &baton);
+Phrase obstacleInBaton(const Drain &drain, const QList<Drain> &all, const BatonHosts &baton);
 
 } // namespace baton

@@ -16,11 +16,10 @@ static FleetFacts factsOfSingleServers(const FleetSnapshot &fleet, const Policy 
             [](const Cluster &) { return QList<FindingView>(); }};
 }
 
-QMap<InstanceKey, Wording> unreliableServers(const ClusterPtr &cluster, const FleetSnapshot &fleet,
-                                             const Policy &policy)
+QMap<InstanceKey, Phrase> unreliableServers(const ClusterPtr &cluster, const FleetSnapshot &fleet, const Policy &policy)
 {
     const FleetFacts facts = factsOfSingleServers(fleet, policy);
-    QMap<InstanceKey, Wording> notes;
+    QMap<InstanceKey, Phrase> notes;
     for (const ServerPtr &server : cluster->servers) {
         const InstanceKey &key = server->key();
         if (server == cluster->master())
@@ -29,16 +28,16 @@ QMap<InstanceKey, Wording> unreliableServers(const ClusterPtr &cluster, const Fl
         if (const std::optional<Downtime> &downtime = server->marks.downtime)
             notes.insert(key, {u"drain-downtime", {key.toString(), downtime->owner, downtime->reason}});
         else if (!verdict.problems.isEmpty())
-            notes.insert(key, {u"drain-unhealthy", {key.toString(), toText(verdict.problems.first().what)}});
+            notes.insert(key, {u"drain-unhealthy", {key.toString(), toSentence(verdict.problems.first().what)}});
         else if (!server->instance.readOnly && !server->instance.isBinlogServer()) // only the analysis reports that
             notes.insert(key, {u"drain-writable", {key.toString()}});
     }
     return notes;
 }
 
-bool namesUnreliableServer(const Wording &note)
+bool namesUnreliableServer(const Phrase &note)
 {
-    return note.code == u"drain-downtime" || note.code == u"drain-unhealthy" || note.code == u"drain-writable";
+    return note.code() == u"drain-downtime" || note.code() == u"drain-unhealthy" || note.code() == u"drain-writable";
 }
 
 std::optional<Explanation::Repair> pendingRepairOf(const ServerPtr &server, const FleetSnapshot &fleet,

@@ -9,9 +9,9 @@
 namespace baton {
 
 /// For each server of the cluster but its master that a drain must not count on: a note that says why.
-QMap<InstanceKey, Wording> unreliableServers(const ClusterPtr &cluster, const FleetSnapshot &fleet,
-                                             const Policy &policy);
-bool namesUnreliableServer(const Wording &note);
+QMap<InstanceKey, Phrase> unreliableServers(const ClusterPtr &cluster, const FleetSnapshot &fleet,
+                                            const Policy &policy);
+bool namesUnreliableServer(const Phrase &note);
 
 /// What Baton has yet to repair there.
 std::optional<Explanation::Repair> pendingRepairOf(const ServerPtr &server, const FleetSnapshot &fleet,

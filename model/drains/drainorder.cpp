@@ -29,10 +29,10 @@ QString shellArguments(const Drain &drain)
     return shellArguments(drain.selection) + u" --owner "_s + shellWord(drain.owner);
 }
 
-QList<Wording> overlappingDrains(const Drain &drain, const QList<Drain> &all, const FleetSnapshot &fleet)
+Phrases overlappingDrains(const Drain &drain, const QList<Drain> &all, const FleetSnapshot &fleet)
 {
     const QSet<InstanceKey> selected = selectedServers(drain.selection, fleet);
-    QList<Wording> notes;
+    Phrases notes;
     for (const Drain &other : all) {
         if (other.id != drain.id && other.isInForce()
             && (other.selection == drain.selection || selected.intersects(selectedServers(other.selection, fleet))))

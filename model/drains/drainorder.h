@@ -14,7 +14,7 @@ DrainStatus previewDrain(Drain ordered, const QList<Drain> &all, const FleetSnap
                          const BatonHosts &baton);
 
 /// A note on each other drain in force that has some of its servers.
-QList<Wording> overlappingDrains(const Drain &drain, const QList<Drain> &all, const FleetSnapshot &fleet);
+Phrases overlappingDrains(const Drain &drain, const QList<Drain> &all, const FleetSnapshot &fleet);
 /// What names that drain after `baton drain` or `baton undrain`, whoever runs the command.
 QString shellArguments(const Drain &drain);
 

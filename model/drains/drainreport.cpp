@@ -17,9 +17,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QList<Wording> changeWordings(const DrainedCluster &cluster)
+Phrases changeWordings(const DrainedCluster &cluster)
 {
-    QList<Wording> wordings;
+    Phrases wordings;
     for (const ChangeOrder &order : cluster.changes)
         wordings.append({order.command == u"relocate" ? QStringView(u"drain-move") : u"drain-switchover",
                          {order.server.toString(), order.destination.toString()}});
@@ -39,21 +39,21 @@ QJsonObject drainedClusterJson(const DrainedCluster &cluster)
     return {{u"cluster"_s, cluster.title},
             {u"servers"_s, QJsonArray::fromStringList(namesOfKeys(cluster.servers))},
             {u"state"_s, QStringList{u"working"_s, u"blocked"_s, u"done"_s}.at(int(cluster.state))},
-            {u"why"_s, wordingJson(cluster.why)},
-            {u"changes"_s, arrayOf(changeWordings(cluster), wordingJson)},
-            {u"notes"_s, arrayOf(cluster.notes, wordingJson)}};
+            {u"why"_s, messageJson(cluster.why)},
+            {u"changes"_s, arrayOf(changeWordings(cluster), messageJson)},
+            {u"notes"_s, arrayOf(cluster.notes, messageJson)}};
 }
 
 /// Without the clusters that only wait for their turn, of which there may be hundreds.
 QStringList reasonLines(const DrainStatus &status)
 {
-    QStringList lines{status.drain.ended == Wall{} ? toText(status.why) : status.drain.leftUndone};
+    QStringList lines{status.drain.ended == Wall{} ? toSentence(status.why) : status.drain.leftUndone};
     for (const DrainedCluster &cluster : status.drain.ended == Wall{} ? status.clusters : QList<DrainedCluster>()) {
-        if (!cluster.why.code.isEmpty() && cluster.why.code != u"drain-queued")
-            lines << u"%1: %2"_s.arg(cluster.title, toText(cluster.why));
-        for (const Wording &note : cluster.state == DrainState::Blocked ? cluster.notes : QList<Wording>()) {
+        if (!cluster.why.code().isEmpty() && cluster.why.code() != u"drain-queued")
+            lines << u"%1: %2"_s.arg(cluster.title, toSentence(cluster.why));
+        for (const Phrase &note : cluster.state == DrainState::Blocked ? cluster.notes : Phrases()) {
             if (namesUnreliableServer(note))
-                lines << u"%1: %2"_s.arg(cluster.title, toText(note));
+                lines << u"%1: %2"_s.arg(cluster.title, toSentence(note));
         }
     }
     lines.removeAll(QString());
@@ -63,16 +63,16 @@ QStringList reasonLines(const DrainStatus &status)
 QString previewText(const DrainStatus &preview)
 {
     QStringList lines{u"Plan for a drain of "_s + titleOf(preview.drain.selection)};
-    const auto add = [&lines](const QString &before, const QList<Wording> &wordings) {
-        for (const Wording &one : wordings) {
-            if (!one.code.isEmpty())
-                lines << before + toText(one);
+    const auto add = [&lines](const QString &before, const Phrases &wordings) {
+        for (const Phrase &one : wordings) {
+            if (!one.isEmpty())
+                lines << before + toSentence(one);
         }
     };
     for (const DrainedCluster &cluster : preview.clusters) {
         lines << u"%1: %2"_s.arg(cluster.title, namesOfKeys(cluster.servers).join(u", ")).trimmed();
         add(u"  "_s, changeWordings(cluster));
-        if (cluster.changes.isEmpty() && cluster.why.code.isEmpty())
+        if (cluster.changes.isEmpty() && cluster.why.code().isEmpty())
             add(u"  "_s, {{u"drain-no-move"}});
         add(u"  Warning: "_s, cluster.notes);
         add(u"  Blocked: "_s, {cluster.why});
@@ -87,16 +87,16 @@ std::optional<ClusterProblem> unfinishedDrainProblem(const DrainStatus &status, 
 {
     const Drain &drain = status.drain;
     const bool isBlocked = cluster.state == DrainState::Blocked;
-    const Wording &why = isBlocked || status.why.code.isEmpty() ? cluster.why : status.why;
+    const Phrase &why = isBlocked || status.why.code().isEmpty() ? cluster.why : status.why;
     // A drain is a good time for a rebuild, so that needs nobody.
-    const bool isUnsafe = drain.isInForce() && drain.wasSafe && status.state != DrainState::Done && !why.code.isEmpty()
-        && !namesRebuild(why);
-    if (!isBlocked && !isUnsafe && (status.state != DrainState::Blocked || status.why.code.isEmpty()))
+    const bool isUnsafe = drain.isInForce() && drain.wasSafe && status.state != DrainState::Done
+        && !why.code().isEmpty() && !namesRebuild(why);
+    if (!isBlocked && !isUnsafe && (status.state != DrainState::Blocked || status.why.code().isEmpty()))
         return std::nullopt;
     const QString kind = isUnsafe ? u"unsafe"_s : drain.stop.isEmpty() ? u"blocked"_s : u"stopped"_s;
     return ClusterProblem{ClusterState::Warning,
-                          drain.isInForce() ? Wording{u"drain-not-safe", {drain.selection.name, kind}}
-                                            : Wording{u"undrain-blocked", {drain.selection.name}},
+                          drain.isInForce() ? Phrase{u"drain-not-safe", {drain.selection.name, kind}}
+                                            : Phrase{u"undrain-blocked", {drain.selection.name}},
                           cluster.servers, why};
 }
 
@@ -139,8 +139,8 @@ QJsonObject toJson(const DrainStatus &status, Wall now)
             {u"state"_s, stateText(status)},
             {u"isInForce"_s, drain.isInForce()},
             {u"isOverdue"_s, drain.isOverdue(now)},
-            {u"why"_s, wordingJson(status.why)},
-            {u"notes"_s, arrayOf(status.notes, wordingJson)},
+            {u"why"_s, messageJson(status.why)},
+            {u"notes"_s, arrayOf(status.notes, messageJson)},
             {u"leftUndone"_s, drain.leftUndone},
             {u"clusters"_s, arrayOf(status.clusters, drainedClusterJson)},
             {u"line"_s, drainLine(status)},
@@ -154,7 +154,7 @@ QJsonObject drainPreviewJson(const DrainStatus &preview, const QStringList &lack
     for (const QStringView member : {QStringView(u"id"), {u"state"}, {u"line"}, {u"reasons"}})
         json.remove(member);
     const bool movesMaster = std::ranges::any_of(preview.drain.servers, &DrainedServer::mayMove);
-    const Wording danger{!lackingConsent.isEmpty() ? u"ends-protection" : movesMaster ? u"stops-writes" : u""};
+    const Phrase danger{!lackingConsent.isEmpty() ? u"ends-protection" : movesMaster ? u"stops-writes" : u""};
     json.insert(u"hash", hashOf(preview));
     json.insert(u"unprotected", QJsonArray::fromStringList(lackingConsent));
     json.insert(u"danger", dangerJson(danger, preview.drain.selection.name));

@@ -50,7 +50,7 @@ public:
             endMove({});
             return with(DrainState::Blocked, {u"drain-job", {QString::number(m_view.jobs.value(server->key()))}});
         }
-        if (const Wording rebuild = rebuildInTheWay(m_result, m_cluster, m_view.plans); !rebuild.code.isEmpty()) {
+        if (const Phrase rebuild = rebuildInTheWay(m_result, m_cluster, m_view.plans); !rebuild.code().isEmpty()) {
             endMove({});
             return with(wasCalledSafe() ? DrainState::Working : DrainState::Blocked, rebuild);
         }
@@ -62,28 +62,28 @@ public:
             if (key != m_master->key() && m_drain.servers.contains(key))
                 m_drain.servers[key].mayMove = false;
         }
-        const Wording obstacle = findObstacle();
-        if (!obstacle.code.isEmpty() && (!m_mover.isValid() || m_off.contains(m_master->key()))) {
+        const Phrase obstacle = findObstacle();
+        if (!obstacle.code().isEmpty() && (!m_mover.isValid() || m_off.contains(m_master->key()))) {
             endMove({}); // it does not hold up the other clusters
             return with(DrainState::Blocked, obstacle);
         }
-        if (obstacle.code.isEmpty() && !m_result.changes.isEmpty())
+        if (obstacle.code().isEmpty() && !m_result.changes.isEmpty())
             return move();
-        m_result.isGivingUpProtection = obstacle.code.isEmpty() && m_result.needsConsent && m_drain.stop.isEmpty();
-        const Wording awaited = obstacle.code.isEmpty() ? findAwaited() : obstacle;
-        if (awaited.code.isEmpty()) {
+        m_result.isGivingUpProtection = obstacle.code().isEmpty() && m_result.needsConsent && m_drain.stop.isEmpty();
+        const Phrase awaited = obstacle.code().isEmpty() ? findAwaited() : obstacle;
+        if (awaited.code().isEmpty()) {
             endMove({});
             return with(DrainState::Done, {});
         }
         m_result.waitsSince = before.waitsSince == Wall{} ? m_view.now : before.waitsSince;
         if (m_view.now - m_result.waitsSince <= kDrainPatience + m_view.rules.drainTime)
             return with(DrainState::Working, awaited);
-        endMove(toText(awaited));
+        endMove(toSentence(awaited));
         return with(DrainState::Blocked, awaited);
     }
 
 private:
-    DrainedCluster with(DrainState state, const Wording &why)
+    DrainedCluster with(DrainState state, const Phrase &why)
     {
         m_result.state = state;
         m_result.why = why;
@@ -103,10 +103,10 @@ private:
             return;
         m_drain.servers[std::exchange(m_mover, {})].movingSince = {};
         if (!trouble.isEmpty() && m_drain.stop.isEmpty())
-            m_drain.stop = u"%1: %2"_s.arg(m_result.title, trouble);
+            m_drain.stop = Phrase(u"%1: %2").arg(m_result.title, trouble);
     }
 
-    Wording findObstacle() const
+    Phrase findObstacle() const
     {
         if (m_result.state == DrainState::Blocked)
             return m_result.why;
@@ -161,18 +161,18 @@ private:
     }
 
     /// What must still happen once nothing is left to move.
-    Wording findAwaited()
+    Phrase findAwaited()
     {
         for (const auto check : {&ClusterRound::awaitHooks, &ClusterRound::awaitMaster, &ClusterRound::awaitRepair,
                                  &ClusterRound::awaitClaims, &ClusterRound::awaitPolicy, &ClusterRound::awaitSemiSync,
                                  &ClusterRound::awaitRoutes}) {
-            if (Wording awaited = (this->*check)(); !awaited.code.isEmpty())
+            if (Phrase awaited = (this->*check)(); !awaited.code().isEmpty())
                 return awaited;
         }
         return {};
     }
 
-    Wording awaitHooks()
+    Phrase awaitHooks()
     {
         if (!m_mover.isValid())
             return {};
@@ -185,16 +185,16 @@ private:
     }
 
     /// Otherwise a drained replica may have the only copy of the last commits.
-    Wording awaitMaster()
+    Phrase awaitMaster()
     {
         const QStringList name{m_master->key().toString()};
         if (!m_master->observation.valid())
             return {u"server-down", name};
         const bool hasMoved = m_mover.isValid() && m_master->instance.readOnly && !m_master->instance.belongsToGroup();
-        return hasMoved ? Wording{u"master-read-only", name} : Wording();
+        return hasMoved ? Phrase{u"master-read-only", name} : Phrase();
     }
 
-    Wording awaitRepair()
+    Phrase awaitRepair()
     {
         for (const ServerPtr &server : m_cluster.servers) {
             if (hasMissedSwitchover(*server) && server->observation.valid() && !m_off.contains(server->key())
@@ -205,7 +205,7 @@ private:
     }
 
     /// Baton's work that has no plan.
-    Wording awaitClaims()
+    Phrase awaitClaims()
     {
         for (const ServerPtr &server : wasCalledSafe() ? QList<ServerPtr>() : m_servers) {
             for (const auto &[tag, holder] : server->marks.tags.asKeyValueRange()) {
@@ -216,7 +216,7 @@ private:
         return {};
     }
 
-    Wording awaitPolicy()
+    Phrase awaitPolicy()
     {
         const DurabilityRecord *record = durabilityOf(*m_master);
         const QList<ServerPtr> replicas = m_cluster.replicasOf(m_master->key());
@@ -237,7 +237,7 @@ private:
         return {u"drain-awaits-protection"};
     }
 
-    Wording awaitSemiSync()
+    Phrase awaitSemiSync()
     {
         for (const ServerPtr &server : std::as_const(m_servers)) {
             if (!server->observation.valid() || !hasSemiSyncSource(m_cluster, *server)
@@ -250,7 +250,7 @@ private:
         return {};
     }
 
-    Wording awaitRoutes()
+    Phrase awaitRoutes()
     {
         // A host that still runs may have the last proxy that works.
         const bool mayStopProxy = m_drain.selection.kind != DrainSelection::Kind::Server
@@ -269,7 +269,7 @@ private:
         }
         if (m_result.readersLeft == Wall{})
             m_result.readersLeft = m_view.now;
-        return m_view.now - m_result.readersLeft < m_view.rules.drainTime ? Wording{u"drain-sessions"} : Wording();
+        return m_view.now - m_result.readersLeft < m_view.rules.drainTime ? Phrase{u"drain-sessions"} : Phrase();
     }
 
     const Cluster &m_cluster;
@@ -299,7 +299,7 @@ void handOver(DrainRound &round, const DrainView &view)
     const bool isRefused = view.refusals.contains(InstanceKey());
     status.state = isRefused ? DrainState::Blocked : DrainState::Working;
     status.why =
-        isRefused ? Wording{u"remedy", {view.refusals.value({})}} : Wording{u"drain-leader", {leader->names.first()}};
+        isRefused ? Phrase{u"remedy", {view.refusals.value({})}} : Phrase{u"drain-leader", {leader->names.first()}};
     const auto next =
         std::ranges::find_if(view.baton.nodes, [&](const BatonHost &one) { return one.responds && !isOff(one); });
     if (!isRefused && !view.busy.contains(InstanceKey()))
@@ -310,12 +310,12 @@ void conclude(DrainRound &round, const DrainStatus &before, const DrainView &vie
 {
     DrainStatus &status = round.status;
     Drain &drain = status.drain;
-    status.why = drain.stop.isEmpty() ? obstacleInBaton(drain, view.drains, view.baton)
-                                      : Wording{u"drain-stopped", {drain.stop}};
+    status.why =
+        drain.stop.isEmpty() ? obstacleInBaton(drain, view.drains, view.baton) : Phrase{u"drain-stopped", {drain.stop}};
     if (drain.stop.isEmpty() && hasClusterIn(status, DrainState::Working))
         return;
-    status.state = status.why.code.isEmpty() && !hasClusterIn(status, DrainState::Blocked) ? DrainState::Done
-                                                                                           : DrainState::Blocked;
+    status.state = status.why.code().isEmpty() && !hasClusterIn(status, DrainState::Blocked) ? DrainState::Done
+                                                                                             : DrainState::Blocked;
     if (status.state == DrainState::Done)
         handOver(round, view);
     status.isReady = status.state == DrainState::Done;
@@ -361,7 +361,7 @@ QList<DrainAction> restoringActions(const DrainView &view)
         const bool wasChanged = !tagValueOf(*server, kWasAcknowledgingTag).isEmpty();
         if (wasChanged && !isInDrain(*server) && server->observation.valid() && !view.busy.contains(key)
             && !view.refusals.contains(key) && !isInShortPlan({key}, view.plans)
-            && rebuildWith({key}, view.plans).code.isEmpty())
+            && rebuildWith({key}, view.plans).isEmpty())
             actions.append({DrainAction::Kind::RestoreSemiSync, {{}, key}});
     }
     return actions;

@@ -38,7 +38,7 @@ QHash<InstanceKey, WantedTags> wantedTags(const QList<DrainStatus> &drains, cons
             for (const InstanceKey &key : cluster.servers) {
                 WantedTags &tags = wanted[key];
                 tags.isReady = tags.isReady || status.isReady;
-                tags.waitsForJob = cluster.why.code == u"drain-job";
+                tags.waitsForJob = cluster.why.code() == u"drain-job";
                 tags.isMaster = tree && tree->master()->key() == key;
                 tags.isUnprotected = tags.isUnprotected || (cluster.isGivingUpProtection && !tags.isMaster);
                 if (drain.selection.kind == DrainSelection::Kind::DataCenter && drain.servers.value(key).mayMove)

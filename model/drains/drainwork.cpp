@@ -16,7 +16,7 @@ static InstanceKey firstNeededBy(const Plan &plan, const QList<InstanceKey> &ser
     return found == servers.cend() ? InstanceKey() : *found;
 }
 
-Wording rebuildWith(const QList<InstanceKey> &servers, const QList<Plan> &plans)
+Phrase rebuildWith(const QList<InstanceKey> &servers, const QList<Plan> &plans)
 {
     for (const Plan &plan : plans) {
         const InstanceKey needed = plan.order.command == kRebuildCommand ? firstNeededBy(plan, servers) : InstanceKey();
@@ -28,7 +28,7 @@ Wording rebuildWith(const QList<InstanceKey> &servers, const QList<Plan> &plans)
     return {};
 }
 
-Wording rebuildInTheWay(const DrainedCluster &part, const Cluster &cluster, const QList<Plan> &plans)
+Phrase rebuildInTheWay(const DrainedCluster &part, const Cluster &cluster, const QList<Plan> &plans)
 {
     QList<InstanceKey> servers = part.servers;
     for (const ServerPtr &server : part.changes.isEmpty() ? QList<ServerPtr>() : cluster.servers)
@@ -36,9 +36,9 @@ Wording rebuildInTheWay(const DrainedCluster &part, const Cluster &cluster, cons
     return rebuildWith(servers, plans);
 }
 
-bool namesRebuild(const Wording &why)
+bool namesRebuild(const Phrase &why)
 {
-    return why.code == u"rebuild-running" || why.code == u"drain-rebuild";
+    return why.code() == u"rebuild-running" || why.code() == u"drain-rebuild";
 }
 
 bool isInShortPlan(const QList<InstanceKey> &servers, const QList<Plan> &plans)

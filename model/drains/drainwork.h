@@ -10,10 +10,10 @@
 namespace baton {
 
 /// The rebuild that copies to or from one of these servers, or that will attach its copy there. No code if there is none.
-Wording rebuildWith(const QList<InstanceKey> &servers, const QList<Plan> &plans);
+Phrase rebuildWith(const QList<InstanceKey> &servers, const QList<Plan> &plans);
 /// The same for the servers that the drain takes from that cluster, or for all of them while something has to move.
-Wording rebuildInTheWay(const DrainedCluster &part, const Cluster &cluster, const QList<Plan> &plans);
-bool namesRebuild(const Wording &why);
+Phrase rebuildInTheWay(const DrainedCluster &part, const Cluster &cluster, const QList<Plan> &plans);
+bool namesRebuild(const Phrase &why);
 
 /// Whether another plan changes one of these servers, or relies on it. Unlike a rebuild, it ends within moments.
 bool isInShortPlan(const QList<InstanceKey> &servers, const QList<Plan> &plans);

@@ -22,9 +22,9 @@ namespace {
 constexpr Duration kTimeForRepair = 20s;
 
 /// What Baton does or has yet to do for the server. Its threads may run meanwhile, as below a master that has been replaced.
-Wording awaitOwnWork(const ServerPtr &server, const DrainView &view)
+Phrase awaitOwnWork(const ServerPtr &server, const DrainView &view)
 {
-    if (Wording rebuild = rebuildWith({server->key()}, view.plans); rebuild.code == u"rebuild-running")
+    if (Phrase rebuild = rebuildWith({server->key()}, view.plans); rebuild.code() == u"rebuild-running")
         return rebuild;
     if (isInShortPlan({server->key()}, view.plans))
         return {u"drain-busy"};
@@ -32,11 +32,11 @@ Wording awaitOwnWork(const ServerPtr &server, const DrainView &view)
         server->observation.valid() ? pendingRepairOf(server, view.fleet, view.rules.policy) : std::nullopt;
     if (!repair || repair->problem.isEmpty())
         return {};
-    return repair->obstacle.isEmpty() ? Wording{u"repair-pending", {server->key().toString(), repair->problem}}
-                                      : Wording{u"remedy", {repair->problem + u' ' + repair->obstacle}};
+    return repair->obstacle.isEmpty() ? Phrase{u"repair-pending", {server->key().toString(), repair->problem}}
+                                      : Phrase{u"remedy", {Phrases{repair->problem, repair->obstacle}.join(u" ")}};
 }
 
-Wording awaitReplication(const Cluster &cluster, const Server &server, const DrainView &view, DrainStatus &status)
+Phrase awaitReplication(const Cluster &cluster, const Server &server, const DrainView &view, DrainStatus &status)
 {
     const QStringList name{server.key().toString()};
     const Instance &instance = server.instance;
@@ -59,7 +59,7 @@ Wording awaitReplication(const Cluster &cluster, const Server &server, const Dra
     status.targets.insert({server.key(), source->key()}, target);
     const bool isBehind = (link.sqlDelay > 0 ? link.read : link.executed) < target
         || instance.lagSeconds.value_or(0) - link.sqlDelay > view.rules.policy.reasonableLagSeconds;
-    return isBehind ? Wording{u"undrain-behind", name} : Wording();
+    return isBehind ? Phrase{u"undrain-behind", name} : Phrase();
 }
 
 /// Whether the policy has yet to take a direct replica back. One that has restarted blocks a failover until the record has its new run.
@@ -76,7 +76,7 @@ bool awaitsPolicy(const Cluster &cluster, const Server &replica, const Policy &p
         && canAcknowledgeInstead(replica, *master, policy);
 }
 
-Wording awaitService(const Cluster &cluster, const Server &server, const DrainView &view)
+Phrase awaitService(const Cluster &cluster, const Server &server, const DrainView &view)
 {
     const QStringList name{server.key().toString()};
     const ServerPtr master = cluster.master();
@@ -96,11 +96,11 @@ Wording awaitService(const Cluster &cluster, const Server &server, const DrainVi
         && !isExcludedFromReads(cluster, server, {view.rules.policy.reasonableLagSeconds});
     if (const QString obstacle = mayRead ? view.obstacleToReads(cluster, server.key()) : QString(); !obstacle.isEmpty())
         return {u"remedy", {obstacle}};
-    return mayRead && !view.isReader(cluster, server.key()) ? Wording{u"undrain-reader", name} : Wording();
+    return mayRead && !view.isReader(cluster, server.key()) ? Phrase{u"undrain-reader", name} : Phrase();
 }
 
 /// The first of the cluster's undrained servers that does not serve again; no code if all do.
-Wording awaitReturn(const ConcernedCluster &concerned, const DrainView &view, DrainStatus &status)
+Phrase awaitReturn(const ConcernedCluster &concerned, const DrainView &view, DrainStatus &status)
 {
     for (const InstanceKey &key : concerned.selected) {
         const ServerPtr server = view.fleet.find(key);
@@ -112,15 +112,15 @@ Wording awaitReturn(const ConcernedCluster &concerned, const DrainView &view, Dr
                 continue;
             return {u"drain-queued"}; // its tag is about to change
         }
-        Wording awaited = awaitOwnWork(server, view);
-        if (awaited.code.isEmpty())
+        Phrase awaited = awaitOwnWork(server, view);
+        if (awaited.code().isEmpty())
             awaited = awaitReplication(*concerned.cluster, *server, view, status);
         // One that was never called safe has not been switched off for this drain.
-        if (!awaited.code.isEmpty() && !isExcusedByDrain(*server))
+        if (!awaited.code().isEmpty() && !isExcusedByDrain(*server))
             continue;
-        if (awaited.code.isEmpty())
+        if (awaited.code().isEmpty())
             awaited = awaitService(*concerned.cluster, *server, view);
-        if (!awaited.code.isEmpty())
+        if (!awaited.code().isEmpty())
             return awaited;
     }
     return {};
@@ -140,15 +140,15 @@ DrainStatus nextUndrainRound(const DrainStatus &before, const DrainView &view)
         const auto earlier = std::ranges::find(before.clusters, cluster.title, &DrainedCluster::title);
         cluster.waitsSince =
             earlier != before.clusters.cend() && earlier->why == cluster.why ? earlier->waitsSince : view.now;
-        const bool needsPerson = cluster.why.code == u"undrain-stopped" || cluster.why.code == u"undrain-detached"
-            || cluster.why.code == u"undrain-errant" || cluster.why.code == u"undrain-writable"
-            || cluster.why.code == u"remedy";
-        if (cluster.why.code.isEmpty())
+        const bool needsPerson = cluster.why.code() == u"undrain-stopped" || cluster.why.code() == u"undrain-detached"
+            || cluster.why.code() == u"undrain-errant" || cluster.why.code() == u"undrain-writable"
+            || cluster.why.code() == u"remedy";
+        if (cluster.why.code().isEmpty())
             cluster.state = DrainState::Done;
         else if (needsPerson && view.now - cluster.waitsSince > kTimeForRepair)
             cluster.state = DrainState::Blocked;
         if (cluster.state != DrainState::Done)
-            left << u"%1: %2"_s.arg(cluster.title, toText(cluster.why));
+            left << u"%1: %2"_s.arg(cluster.title, toSentence(cluster.why));
         status.state = std::min(status.state, cluster.state);
         status.clusters << cluster;
     }
@@ -160,7 +160,7 @@ DrainStatus nextUndrainRound(const DrainStatus &before, const DrainView &view)
             && std::ranges::none_of(view.drains, hasIt)) {
             status.why = {u"undrain-node", {node.names.first()}};
             status.state = DrainState::Working;
-            left << toText(status.why);
+            left << toSentence(status.why);
         }
     }
     constexpr qsizetype kMostNamed = 20;

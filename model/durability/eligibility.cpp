@@ -41,22 +41,22 @@ static bool holdsBackend(const Server &server, const Policy &policy)
             || InstanceKey{server.observation.address, server.key().port} == policy.backendServer);
 }
 
-QString whyNoPolicy(const Cluster &cluster, const Server &master, const Policy &policy)
+Phrase whyNoPolicy(const Cluster &cluster, const Server &master, const Policy &policy)
 {
     const Instance &instance = master.instance;
     const QString name = master.key().toString();
     if (instance.belongsToGroup())
-        return u"%1 belongs to a replication group or Galera cluster"_s.arg(name);
+        return Phrase(u"%1 belongs to a replication group or Galera cluster").arg(name);
     if (master.isCoMaster)
-        return u"%1 is a co-master"_s.arg(name);
+        return Phrase(u"%1 is a co-master").arg(name);
     if (instance.replication.master.isValid())
-        return u"%1 replicates from %2"_s.arg(name, instance.replication.master.toString());
+        return Phrase(u"%1 replicates from %2").arg(name, instance.replication.master.toString());
     if (!instance.logBin || countingBetween(instance, instance) == GtidUse::None)
-        return u"%1 does not use GTID"_s.arg(name);
+        return Phrase(u"%1 does not use GTID").arg(name);
     if (instance.hasInnoDbBinlog || (!instance.version.isMariaDb() && !instance.version.isAtLeast(5, 7)))
-        return u"%1 does not support semi-sync with AFTER_SYNC"_s.arg(name);
+        return Phrase(u"%1 does not support semi-sync with AFTER_SYNC").arg(name);
     if (!instance.semiSync.available)
-        return u"%1 lacks a semi-sync plugin"_s.arg(name);
+        return Phrase(u"%1 lacks a semi-sync plugin").arg(name);
     if (!policy.applyPromotion)
         return u"ApplyMySQLPromotionAfterMasterFailover is off, so Baton does not make a new master writable"_s;
     const auto isBackend = [&policy](const ServerPtr &server) { return holdsBackend(*server, policy); };
@@ -175,7 +175,8 @@ Status checkHoldsNoBackend(const Server &master, const Policy &policy)
         return Done{};
     return Error{
         ErrorCode::Conflict,
-        u"%1 holds Baton's backend, which Baton needs to replace a master. Move the backend to a server outside this cluster"_s
+        Phrase(
+            u"%1 holds Baton's backend, which Baton needs to replace a master. Move the backend to a server outside this cluster")
             .arg(master.key().toString())}
         .because(u"holds-backend");
 }

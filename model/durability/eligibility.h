@@ -21,7 +21,7 @@ struct ConfiguredDurability {
 ConfiguredDurability configuredDurability(const Cluster &cluster, const Policy &policy);
 
 /// Why the cluster of this master cannot have a policy at all; empty if it can.
-QString whyNoPolicy(const Cluster &cluster, const Server &master, const Policy &policy);
+Phrase whyNoPolicy(const Cluster &cluster, const Server &master, const Policy &policy);
 
 /// Why what this replica acknowledges could not be used in a failover; empty if it could.
 QString whyUnfit(const Server &replica, const Policy &policy);

@@ -51,25 +51,26 @@ LossReason masterDoubt(const Server &master, const DurabilityRecord &record, qsi
 {
     const QString name = master.key().toString();
     if (record.successor.isValid())
-        return {u"replaced", u"%1 has been replaced by %2"_s.arg(name, record.successor.toString())};
+        return {u"replaced", Phrase(u"%1 has been replaced by %2").arg(name, record.successor.toString())};
     if (!master.observation.past.lostGtids.isEmpty())
-        return {u"lost-gtids", u"%1 has lost GTIDs that its replicas have"_s.arg(name)};
+        return {u"lost-gtids", Phrase(u"%1 has lost GTIDs that its replicas have").arg(name)};
     if (record.isRestored)
-        return {u"restored",
-                u"Baton's records were restored, and %1 may have been replaced since they were saved"_s.arg(name)};
+        return {
+            u"restored",
+            Phrase(u"Baton's records were restored, and %1 may have been replaced since they were saved").arg(name)};
     if (record.phase == DurabilityPhase::Alone)
-        return {u"alone", u"%1 commits alone, because no replica could acknowledge"_s.arg(name)};
+        return {u"alone", Phrase(u"%1 commits alone, because no replica could acknowledge").arg(name)};
     const auto unknownClient = [&name] {
-        return LossReason{u"unknown-client", u"%1 has a semi-sync client that is not in its record"_s.arg(name)};
+        return LossReason{u"unknown-client", Phrase(u"%1 has a semi-sync client that is not in its record").arg(name)};
     };
     if (record.phase != DurabilityPhase::Protected && master.instance.semiSync.clients > holders)
         return unknownClient();
     if (record.phase != DurabilityPhase::Protected)
-        return {u"unconfirmed", u"it is not confirmed that the replicas have every commit of %1"_s.arg(name)};
+        return {u"unconfirmed", Phrase(u"it is not confirmed that the replicas have every commit of %1").arg(name)};
     if (master.observation.past.startsWritable)
         return {u"starts-writable",
-                u"%1 has no read_only in its configuration, so it commits alone after a restart"_s.arg(name)};
-    if (const QString doubt = binlogNumberDoubt(master); !doubt.isEmpty())
+                Phrase(u"%1 has no read_only in its configuration, so it commits alone after a restart").arg(name)};
+    if (const Phrase doubt = binlogNumberDoubt(master); !doubt.isEmpty())
         return {kBinlogNumberRule, doubt};
     // A row of the backend lacks the counters, and so has no startedAt. A candidate with read_only=0 is no master while it has a source.
     const Instance &instance = master.instance;
@@ -77,7 +78,7 @@ LossReason masterDoubt(const Server &master, const DurabilityRecord &record, qsi
         || master.observation.lastSeenWall <= record.confirmed)
         return {};
     if (!hasPolicySettings(instance.semiSync) || instance.commits.unacknowledged > record.unacknowledgedCommits)
-        return {u"unacknowledged", u"%1 may have completed commits without an acknowledgement"_s.arg(name)};
+        return {u"unacknowledged", Phrase(u"%1 may have completed commits without an acknowledgement").arg(name)};
     return instance.semiSync.clients > holders ? unknownClient() : LossReason();
 }
 
@@ -93,15 +94,16 @@ LossReason gtidDoubt(const Cluster &cluster, const Server &master, const Durabil
         const std::optional<Received> received = receivedByGtid(*replica, replicas, &master);
         const bool isHolder = last.intact.contains(replica->key());
         if (!received && isHolder)
-            return {u"no-gtid", u"%1 does not report the GTIDs that it has received"_s.arg(replica->key().toString())};
+            return {u"no-gtid",
+                    Phrase(u"%1 does not report the GTIDs that it has received").arg(replica->key().toString())};
         present = united(present, received.value_or(present));
         if (isHolder)
             last.needed = united(last.needed, *received);
     }
     if (countMissing(present, last.needed) > 0)
         return {u"replicas-behind",
-                u"no replica has received these commits of %1: %2"_s.arg(master.key().toString(),
-                                                                         describeMissing(present, last.needed))};
+                Phrase(u"no replica has received these commits of %1: %2")
+                    .arg(master.key().toString(), describeMissing(present, last.needed))};
     return {};
 }
 
@@ -144,38 +146,40 @@ LastCommit recordedLastCommit(const Cluster &cluster, const Server &master, cons
     last.risk = masterDoubt(
         master, record, last.intact.size() + last.departed.size() + last.unreachable.size() + last.discarded.size());
     last.allowsSecondMaster = !last.risk.text.isEmpty() || !last.unreachable.isEmpty();
-    last.remedy = u"Bring %1 back"_s.arg(name);
+    last.remedy = Phrase(u"Bring %1 back").arg(name);
+    const auto offer = [&last](const Phrase &remedy) { last.remedy = last.remedy.then(remedy, u", "); };
     const auto isMember = [&cluster](const InstanceKey &key) { return findMember(cluster, key) != nullptr; };
     if (last.risk.text.isEmpty() && !last.discarded.isEmpty()) {
         last.risk = {
             u"relay-log-lost",
-            u"the last commits of %1 may have been only in the relay log of %2, which has restarted, or whose replication was restarted or repointed"_s
+            Phrase(
+                u"the last commits of %1 may have been only in the relay log of %2, which has restarted, or whose replication was restarted or repointed")
                 .arg(name, serverNames(last.discarded))};
     } else if (last.risk.text.isEmpty() && !last.unreachable.isEmpty()
                && std::ranges::none_of(last.unreachable, isMember)) {
         last.risk = {
             u"replica-unreachable",
-            u"the last commits of %1 may be only on %2, which could acknowledge and has left the cluster"_s.arg(
-                name, serverNames(last.unreachable))};
+            Phrase(u"the last commits of %1 may be only on %2, which could acknowledge and has left the cluster")
+                .arg(name, serverNames(last.unreachable))};
     } else if (last.risk.text.isEmpty() && !last.unreachable.isEmpty()) {
         last.risk = {u"replica-unreachable",
-                     u"the last commits of %1 may be only on %2, which can acknowledge and does not respond"_s.arg(
-                         name, serverNames(last.unreachable))};
-        last.remedy += u", or %1 without a restart, which can delete the relay log; copy that first"_s.arg(
-            serverNames(last.unreachable));
+                     Phrase(u"the last commits of %1 may be only on %2, which can acknowledge and does not respond")
+                         .arg(name, serverNames(last.unreachable))};
+        offer(Phrase(u"or %1 without a restart, which can delete the relay log; copy that first")
+                  .arg(serverNames(last.unreachable)));
     } else if (last.risk.text.isEmpty()) {
         last.risk = ofGtids;
         last.unapplied = holdersThatCannotApply(cluster, master, last);
         if (const QList<InstanceKey> stopped = stoppedWithoutGtid(cluster, last); !stopped.isEmpty())
-            last.remedy += u", or start the SQL thread of %1"_s.arg(serverNames(stopped));
+            offer(Phrase(u"or start the SQL thread of %1").arg(serverNames(stopped)));
         // With both threads stopped, MariaDB discards the relay log when one starts.
         const auto keepsRelayLog = [&cluster](const InstanceKey &key) {
             const ServerPtr holder = cluster.find(key);
             return holder->instance.replication.ioThread != ThreadState::Stopped || !forgetsOnRestart(holder->instance);
         };
         if (!last.unapplied.isEmpty() && std::ranges::all_of(last.unapplied, keepsRelayLog))
-            last.remedy += u", or remove the cause of the error on %1 and start only its SQL thread"_s.arg(
-                serverNames(last.unapplied));
+            offer(Phrase(u"or remove the cause of the error on %1 and start only its SQL thread")
+                      .arg(serverNames(last.unapplied)));
     }
     last.doubt = last.risk.text;
     return last;
@@ -244,22 +248,20 @@ void sortObservedHolders(const QList<ServerPtr> &replicas, const Server &master,
         last.awaited = {};
 }
 
-QString observedDoubt(const LastCommit &last, const Server &master, const Cluster &before)
+Phrase observedDoubt(const LastCommit &last, const Server &master, const Cluster &before)
 {
     const QString name = master.key().toString();
     const SemiSync &semiSync = master.instance.semiSync;
     if (!semiSync.masterEnabled || !semiSync.masterStatus)
-        return QStringLiteral("semi-sync was not active on %1, so its last transactions may be on no replica")
-            .arg(name);
+        return Phrase(u"semi-sync was not active on %1, so its last transactions may be on no replica").arg(name);
     if (semiSync.masterTimeoutMs < kLosslessTimeoutMs)
-        return QStringLiteral(
-                   "%1 may have fallen back to asynchronous replication: its semi-sync timeout is below one hour")
+        return Phrase(u"%1 may have fallen back to asynchronous replication: its semi-sync timeout is below one hour")
             .arg(name);
     if (!last.unreachable.isEmpty())
-        return QStringLiteral("the last transactions may be only on %1, a semi-sync replica that is unreachable")
+        return Phrase(u"the last transactions may be only on %1, a semi-sync replica that is unreachable")
             .arg(last.unreachable.first().toString());
     if (!last.discarded.isEmpty())
-        return QStringLiteral("%1, a semi-sync replica, has restarted and may have discarded its relay log")
+        return Phrase(u"%1, a semi-sync replica, has restarted and may have discarded its relay log")
             .arg(last.discarded.first().toString());
     // Without connected replicas a master may stop waiting (rpl_semi_sync_master_wait_no_slave).
     const auto connected = std::ranges::count_if(last.intact, [&before](const InstanceKey &key) {
@@ -267,7 +269,7 @@ QString observedDoubt(const LastCommit &last, const Server &master, const Cluste
         return earlier && earlier->instance.replication.ioThread != ThreadState::Stopped;
     });
     if (connected < std::max({1, semiSync.clients, semiSync.waitForReplicaCount}))
-        return QStringLiteral("a semi-sync replica of %1 is stopped, or not known to Baton").arg(name);
+        return Phrase(u"a semi-sync replica of %1 is stopped, or not known to Baton").arg(name);
     return last.risk.text;
 }
 
@@ -275,7 +277,7 @@ LastCommit observedLastCommit(const Cluster &cluster, const Server &master, cons
 {
     const SemiSync &semiSync = master.instance.semiSync;
     LastCommit last{.risk = settingsRisk(semiSync)};
-    if (const QString doubt = binlogNumberDoubt(master); last.risk.text.isEmpty() && !doubt.isEmpty())
+    if (const Phrase doubt = binlogNumberDoubt(master); last.risk.text.isEmpty() && !doubt.isEmpty())
         last.risk = {kBinlogNumberRule, doubt};
     last.hasLosslessSettings = last.risk.text.isEmpty();
     sortObservedHolders(cluster.replicasOf(master.key()), master, last);

@@ -14,8 +14,8 @@ constexpr quint64 kLosslessTimeoutMs = 3'600'000;
 /// Why a failover can lose acknowledged writes.
 struct LossReason {
     QStringView
-        rule;     ///< the doctor's rule that reports the same, if there is one; under a policy, the code of the reason
-    QString text; ///< empty if there is no such reason
+        rule;    ///< the doctor's rule that reports the same, if there is one; under a policy, the code of the reason
+    Phrase text; ///< empty if there is no such reason
 };
 
 /// Who may hold the last commit that a master has acknowledged, and what is proven about it.
@@ -28,13 +28,13 @@ struct LastCommit {
     QList<InstanceKey> discarded{};   ///< holders that may have lost their relay log
 
     LossReason risk{}; ///< what `readiness` says of a failover
-    QString doubt{};   ///< why a failover may lose more than Baton can count; empty if it is proven that it does not
+    Phrase doubt{};    ///< why a failover may lose more than Baton can count; empty if it is proven that it does not
 
     // Under a policy.
     /// Recorded servers that Baton has taken from the master, or has yet to attach. They hold nothing that the record does not require,
     /// provided that no earlier request attaches them.
     QList<InstanceKey> departed{};
-    QString remedy{};                ///< names the server whose return would end the doubt
+    Phrase remedy{};                 ///< names the server whose return would end the doubt
     bool allowsSecondMaster = false; ///< the master may still be able to complete commits after a failover
     Received needed{};               ///< what a new master must have
     QList<InstanceKey> unapplied{};  ///< holders with a failed SQL thread that have received what no other replica has

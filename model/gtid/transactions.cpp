@@ -173,17 +173,17 @@ Received receivedAnywhere(const Server &replica, const QList<ServerPtr> &sibling
 }
 
 /// `0-1-102 to 0-1-108` for each domain in which `other` is ahead.
-QString describeAhead(const MariaDbGtidPosition &has, const MariaDbGtidPosition &other)
+Phrase describeAhead(const MariaDbGtidPosition &has, const MariaDbGtidPosition &other)
 {
-    QStringList parts;
+    Phrases parts;
     for (auto it = other.domains().cbegin(); it != other.domains().cend(); ++it) {
         const quint64 known = has.domains().value(it.key()).sequence;
         if (it->sequence <= known)
             continue;
-        const QString last = textOf(it.key(), *it);
+        const Phrase last = textOf(it.key(), *it);
         parts << (it->sequence == known + 1
                       ? last
-                      : QStringLiteral("%1 to %2").arg(textOf(it.key(), {it->serverId, known + 1}), last));
+                      : Phrase(u"%1 to %2").arg(textOf(it.key(), {it->serverId, known + 1}), last));
     }
     return parts.join(QStringLiteral(", "));
 }
@@ -244,19 +244,19 @@ qint64 countMissing(const Received &has, const Received &other)
     return has.coordinates < other.coordinates ? 1 : 0;
 }
 
-QString transactionsText(qint64 count)
+Phrase transactionsText(qint64 count)
 {
-    return count == 1 ? QStringLiteral("1 transaction") : QStringLiteral("%1 transactions").arg(count);
+    return count == 1 ? Phrase(u"1 transaction") : Phrase(u"%1 transactions").arg(count);
 }
 
-QString describeMissing(const Received &has, const Received &other)
+Phrase describeMissing(const Received &has, const Received &other)
 {
     switch (other.counting) {
     case GtidUse::MySql: return other.set.subtracted(has.set).toString();
     case GtidUse::MariaDb: return describeAhead(has.position, other.position);
     case GtidUse::None: break;
     }
-    return QStringLiteral("%1 to %2").arg(has.coordinates.toString(), other.coordinates.toString());
+    return Phrase(u"%1 to %2").arg(has.coordinates.toString(), other.coordinates.toString());
 }
 
 Received united(const Received &a, const Received &b)
@@ -279,11 +279,11 @@ qint64 goneFrom(const Instance &master, const Instance &replica)
         : 0;
 }
 
-QString doubtAboutLogs(const Instance &master, const Instance &replica)
+Phrase doubtAboutLogs(const Instance &master, const Instance &replica)
 {
     if (!master.logsUnseen || positionOf(replica.gtidExecuted).covers(positionOf(master.gtidExecuted)))
         return {};
-    return QStringLiteral("%1 did not show its binary logs in time, which may lack what %2 needs; try again")
+    return Phrase(u"%1 did not show its binary logs in time, which may lack what %2 needs; try again")
         .arg(master.key.toString(), replica.key.toString());
 }
 

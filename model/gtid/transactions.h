@@ -39,10 +39,10 @@ Received receivedBy(const Server &replica, const QList<ServerPtr> &siblings, con
 qint64 countMissing(const Received &has, const Received &other);
 
 /// Those transactions in words, as far as they can be named: GTIDs, or a place in the master's log.
-QString describeMissing(const Received &has, const Received &other);
+Phrase describeMissing(const Received &has, const Received &other);
 
 /// `1 transaction`, `2 transactions`.
-QString transactionsText(qint64 count);
+Phrase transactionsText(qint64 count);
 
 /// Everything that either of the two has received; just `a` when `counting` differs.
 Received united(const Received &a, const Received &b);
@@ -51,7 +51,7 @@ Received united(const Received &a, const Received &b);
 /// continues after what it has applied, not received. 0 where that is not known.
 qint64 goneFrom(const Instance &master, const Instance &replica);
 /// Why it cannot be told whether the binary logs of `master` hold what `replica` lacks; empty when it can.
-QString doubtAboutLogs(const Instance &master, const Instance &replica);
+Phrase doubtAboutLogs(const Instance &master, const Instance &replica);
 
 /// Whether filters, of its replication or of its binary log, keep a server from having or handing on everything that its master writes.
 bool leavesOutData(const Instance &instance);

@@ -195,7 +195,7 @@ Result<JobPlan> planJob(const FleetSnapshot &fleet, const JobOrder &order, const
     const InstanceKey master = switchover.oldMaster;
     JobPlan only{master, {master, switchover.successor}, {{master, switchover.successor}}};
     for (const QString &warning : std::as_const(switchover.warnings)) {
-        if (switchover.warningReasons.value(warning).code == u"ends-downtime")
+        if (switchover.warningReasons.value(warning).code() == u"ends-downtime")
             only.warnings << warning;
     }
     if (order.kind == JobKind::Switchover)

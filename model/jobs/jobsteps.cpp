@@ -164,7 +164,7 @@ JobStep drainServer(const Job &job, const Server &server, const JobView &view)
 
 /// Under a durability policy: why the restart of this server would keep the master from being replaced. Empty if it would not, or if
 /// waiting does not help.
-QString whyRestartEndsProtection(const FleetSnapshot &fleet, const InstanceKey &masterKey, const InstanceKey &server)
+Phrase whyRestartEndsProtection(const FleetSnapshot &fleet, const InstanceKey &masterKey, const InstanceKey &server)
 {
     const ServerPtr master = fleet.find(masterKey);
     if (!master || !durabilityOf(*master))
@@ -187,7 +187,7 @@ JobStep restartServer(Job job, const Server &server, const JobView &view)
         return {job, JobEffect::BeginDowntime, {{}, server.key()}};
     if (const Status safe = checkMayRestart(view.fleet, job, server.key(), view.rules); !safe.ok())
         return waitFor(job, safe.error().message, drainTime + kDoubtPatience, view);
-    if (const QString why = whyRestartEndsProtection(view.fleet, job.plan.master, server.key()); !why.isEmpty())
+    if (const Phrase why = whyRestartEndsProtection(view.fleet, job.plan.master, server.key()); !why.isEmpty())
         return waitFor(job, why, drainTime + kDoubtPatience, view);
     if (view.now - job.progress.since < drainTime)
         return {job};

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/json/evidencejson.h"
 
+#include "model/base/phrasejson.h"
+
 namespace baton {
 
 static qint64 milliseconds(Duration duration)
@@ -23,40 +25,26 @@ static void writeWitness(JsonWriter &out, const Witness &witness)
     out.name("key");
     write(out, witness.key);
     out.text("testimony", toString(witness.testimony));
-    out.text("said", witness.said);
+    out.phrase("said", witness.said);
     out.number("ageMs", milliseconds(witness.age));
     out.endObject();
 }
 
-/// Writes nothing, not even the name, when there are no phrases.
-static void writeSaid(JsonWriter &out, const char *name, const Phrases &phrases)
+static void writeSaid(JsonWriter &out, const char *name, const Phrase &phrase)
 {
-    if (phrases.isEmpty())
-        return;
-    out.name(name);
-    out.beginArray();
-    for (const Phrase &phrase : phrases) {
-        out.beginObject();
-        out.text("code", phrase.code);
-        out.name("args");
-        out.beginArray();
-        for (const QString &arg : phrase.args)
-            out.text(arg);
-        out.endArray();
-        out.endObject();
-    }
-    out.endArray();
+    if (const QJsonArray said = saidJson(phrase); !said.isEmpty())
+        out.json(name, said);
 }
 
 void write(JsonWriter &out, const GateVerdict &verdict)
 {
     out.beginObject();
     out.text("gate", toString(verdict.gate));
-    out.text("why", verdict.why);
-    out.text("remedy", verdict.remedy);
+    out.phrase("why", verdict.why);
+    out.phrase("remedy", verdict.remedy);
     out.number("retryInMs", milliseconds(verdict.retryIn));
-    writeSaid(out, "whySaid", verdict.whySaid);
-    writeSaid(out, "remedySaid", verdict.remedySaid);
+    writeSaid(out, "whySaid", verdict.why);
+    writeSaid(out, "remedySaid", verdict.remedy);
     out.endObject();
 }
 
@@ -74,10 +62,10 @@ void writeEvidence(JsonWriter &out, const Evidence &evidence, const GateVerdict 
 {
     out.beginObject();
     out.text("verdict", toString(evidence.verdict));
-    out.text("why", evidence.why);
-    out.text("remedy", evidence.remedy);
-    writeSaid(out, "whySaid", evidence.whySaid);
-    writeSaid(out, "remedySaid", evidence.remedySaid);
+    out.phrase("why", evidence.why);
+    out.phrase("remedy", evidence.remedy);
+    writeSaid(out, "whySaid", evidence.why);
+    writeSaid(out, "remedySaid", evidence.remedy);
     writeAge(out, "lostAgoMs", evidence.lostAt, now);
     writeAge(out, "standingMs", evidence.standingSince, now);
     out.name("canary");

@@ -2,6 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/json/jsonwriter.h"
 
+#include "model/base/phrasejson.h"
+
+#include <QJsonDocument>
 #include <QLocale>
 #include <cmath>
 
@@ -41,6 +44,23 @@ void JsonWriter::anyName(QStringView fieldName)
     text(fieldName);
     m_out += ':';
     m_needsComma = false;
+}
+
+void JsonWriter::phrase(const char *fieldName, const Phrase &value)
+{
+    text(fieldName, value);
+    if (const QJsonValue coded = phraseJson(value); coded.isObject())
+        json((QByteArray(fieldName) + "Phrase").constData(), coded);
+}
+
+void JsonWriter::json(const char *fieldName, const QJsonValue &value)
+{
+    const QJsonDocument document = value.isArray() ? QJsonDocument(value.toArray()) : QJsonDocument(value.toObject());
+    name(fieldName);
+    raw(document.toJson(QJsonDocument::Compact)
+            .replace('<', "\\u003c")
+            .replace('>', "\\u003e")
+            .replace('&', "\\u0026"));
 }
 
 void JsonWriter::appendEscaped(char32_t code)

@@ -6,7 +6,11 @@
 #include <QStringView>
 #include <concepts>
 
+class QJsonValue;
+
 namespace baton {
+
+class Phrase;
 
 /// Writes compact UTF-8 JSON in the order of the calls: the wire's field order is part of the contract, and QJsonObject
 /// would sort. `<`, `>`, `&`, U+2028 and U+2029 are escaped, as upstream's answers have them. Names must be plain ASCII.
@@ -37,6 +41,10 @@ public:
     }
 
     void text(const char *fieldName, QStringView value) { name(fieldName), text(value); }
+    /// As insertPhrase().
+    void phrase(const char *fieldName, const Phrase &value);
+    /// An object or an array.
+    void json(const char *fieldName, const QJsonValue &value);
     void flag(const char *fieldName, bool value) { name(fieldName), flag(value); }
     void null(const char *fieldName) { name(fieldName), null(); }
     template<std::integral T>

@@ -7,28 +7,29 @@
 
 namespace baton {
 
-static QByteArray response(QStringView code, const QString &message, const QByteArray &details,
-                           const ReasonCode &reason = {})
+static QByteArray response(QStringView code, const Phrase &message, const QByteArray &details,
+                           const Phrase &reason = {})
 {
     JsonWriter out;
     out.beginObject();
     out.text("Code", code);
-    out.text("Message", message);
+    // A response without a reason has only the members that orchestrator sends.
+    out.phrase("Message", reason.code().isEmpty() ? Phrase(QString(message)) : message);
     out.name("Details");
     details.isEmpty() ? out.null() : out.raw(details);
-    if (!reason.code.isEmpty()) {
+    if (!reason.code().isEmpty()) {
         out.name("Reason");
         out.beginObject();
-        out.text("code", reason.code);
+        out.text("code", reason.code());
         out.name("args");
-        writeTexts(out, reason.args);
+        writeTexts(out, reason.args());
         out.endObject();
     }
     out.endObject();
     return out.take();
 }
 
-QByteArray okResponse(const QString &message, const QByteArray &details, const ReasonCode &reason)
+QByteArray okResponse(const QString &message, const QByteArray &details, const Phrase &reason)
 {
     return response(u"OK", message, details, reason);
 }

@@ -9,7 +9,7 @@
 namespace baton {
 
 /// The APIResponse of the wire: `{"Code":"OK","Message":…,"Details":…}`. `details` is finished JSON; empty for null.
-QByteArray okResponse(const QString &message, const QByteArray &details = {}, const ReasonCode &reason = {});
+QByteArray okResponse(const QString &message, const QByteArray &details = {}, const Phrase &reason = {});
 QByteArray errorResponse(const QString &message, const QByteArray &details = {});
 QByteArray errorResponse(const Error &error, const QByteArray &details = {});
 

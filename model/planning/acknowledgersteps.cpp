@@ -65,14 +65,14 @@ void writeRecordStep(PlanWriter &writer, const InstanceKey &oldMaster, const Ins
         .other = oldMaster;
 }
 
-QStringList warningsOfMasterChange(const Plan &plan)
+Phrases warningsOfMasterChange(const Plan &plan)
 {
     const DurabilityRecord record = masterChangeFrom(plan.masterChange).to;
     if (!record.replicas.isEmpty())
         return {};
     return {(record.phase == DurabilityPhase::Alone
-                 ? QStringLiteral("%1 will commit alone until a replica can acknowledge")
-                 : QStringLiteral("commits on %1 will wait until a replica can acknowledge"))
+                 ? Phrase(u"%1 will commit alone until a replica can acknowledge")
+                 : Phrase(u"commits on %1 will wait until a replica can acknowledge"))
                 .arg(plan.successor.toString())};
 }
 

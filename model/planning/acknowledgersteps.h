@@ -33,7 +33,7 @@ void writeDepartureCheck(PlanWriter &writer, const Server &server, const Acknowl
 void writeRecordStep(PlanWriter &writer, const InstanceKey &oldMaster, const InstanceKey &successor);
 
 /// What it means if no replica will acknowledge for the new master.
-QStringList warningsOfMasterChange(const Plan &plan);
+Phrases warningsOfMasterChange(const Plan &plan);
 
 /// Completes Plan::managedMasters. `find` returns null for an unknown server.
 void nameManagedMasters(Plan &plan, const std::function<ServerPtr(const InstanceKey &)> &find);

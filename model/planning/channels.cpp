@@ -68,7 +68,7 @@ void nameChannels(Plan &plan, const std::function<ServerPtr(const InstanceKey &)
     }
 }
 
-QString sharedDomain(const Instance &replica, const QList<const Instance *> &tree)
+Phrase sharedDomain(const Instance &replica, const QList<const Instance *> &tree)
 {
     if (!replica.version.isMariaDb() || !replica.isMultiSource())
         return {};
@@ -81,9 +81,8 @@ QString sharedDomain(const Instance &replica, const QList<const Instance *> &tre
         const bool isOfTree =
             std::any_of(writers.cbegin(), writers.cend(), [&](const auto &writer) { return writer.first == it.key(); });
         if (isOfTree && it->serverId != replica.serverId && !writers.contains(std::pair(it.key(), it->serverId)))
-            return QStringLiteral(
-                       "another of its masters (server_id %1) writes in GTID domain %2 too, so its position there "
-                       "is unknown; give each master its own gtid_domain_id")
+            return Phrase(u"another of its masters (server_id %1) writes in GTID domain %2 too, so its position there "
+                          "is unknown; give each master its own gtid_domain_id")
                 .arg(it->serverId)
                 .arg(it.key());
     }
@@ -107,15 +106,14 @@ static qint64 countLeftOut(const Instance &replica, const Instance &master)
     return missing.subtracted(newer).count();
 }
 
-QString leftOutObstacle(const Instance &replica, const Instance &master)
+Phrase leftOutObstacle(const Instance &replica, const Instance &master)
 {
     const qint64 left = countLeftOut(replica, master);
-    return left == 0
-        ? QString()
-        : QStringLiteral("%1 began in the middle of its master's log, so by GTID %2 would send it %3 older "
-                         "transactions, too; point it there by hand")
-              .arg(describeChannel(replica.replication), master.key.toString())
-              .arg(left);
+    return left == 0 ? Phrase()
+                     : Phrase(u"%1 began in the middle of its master's log, so by GTID %2 would send it %3 older "
+                              "transactions, too; point it there by hand")
+                           .arg(describeChannel(replica.replication), master.key.toString())
+                           .arg(left);
 }
 
 } // namespace baton

@@ -23,10 +23,10 @@ void nameChannels(Plan &plan, const std::function<ServerPtr(const InstanceKey &)
 
 /// Why the GTID position of a multi-source `replica` does not tell its place in the tree of these servers: on MariaDB all channels share
 /// one position for each GTID domain, and another of its masters writes in the same domain. Empty when none does, or that is unknown.
-QString sharedDomain(const Instance &replica, const QList<const Instance *> &tree);
+Phrase sharedDomain(const Instance &replica, const QList<const Instance *> &tree);
 
 /// Why a MySQL `replica` that uses coordinates cannot change to GTID below `master`: it began to replicate in the middle of a binary log,
 /// and by GTID it would now get the older transactions that it left out. Empty when it can.
-QString leftOutObstacle(const Instance &replica, const Instance &master);
+Phrase leftOutObstacle(const Instance &replica, const Instance &master);
 
 } // namespace baton

@@ -70,7 +70,7 @@ bool blocks(const Claim &claim, const Plan &plan)
 
 ChangeOrder orderedByHolder(ChangeOrder order, const QString &user, const QString &holder)
 {
-    order.by = u"%1 (%2)"_s.arg(user, holder);
+    order.by = QStringLiteral("%1 (%2)").arg(user, holder);
     order.claimHolder = holder;
     return order;
 }

@@ -48,32 +48,29 @@ Obstacle obstacleBetween(const Instance &replica, const Instance &master, qint64
 
 Status explained(Obstacle obstacle, const Instance &replica, const Instance &master)
 {
-    const auto no = [](const QString &why) { return Error{ErrorCode::Conflict, why}; };
+    const auto no = [](const Phrase &why) { return Error{ErrorCode::Conflict, why}; };
     const QString lower = replica.key.toString(), upper = master.key.toString();
     switch (obstacle) {
     case Obstacle::None: break;
-    case Obstacle::Itself: return no(QStringLiteral("%1 cannot replicate from itself").arg(lower));
-    case Obstacle::NoLog: return no(QStringLiteral("%1 has no binary log").arg(upper));
+    case Obstacle::Itself: return no(Phrase(u"%1 cannot replicate from itself").arg(lower));
+    case Obstacle::NoLog: return no(Phrase(u"%1 has no binary log").arg(upper));
     case Obstacle::NoLoggedUpdates:
-        return no(QStringLiteral("%1 does not log what it replicates (log_replica_updates)").arg(upper));
+        return no(Phrase(u"%1 does not log what it replicates (log_replica_updates)").arg(upper));
     case Obstacle::Version:
-        return no(QStringLiteral("%1 runs %2, older than %3 of %4")
+        return no(Phrase(u"%1 runs %2, older than %3 of %4")
                       .arg(lower, replica.version.majorText(), master.version.majorText(), upper));
     case Obstacle::Format:
-        return no(QStringLiteral("%1 logs %2 and cannot take %3 from %4")
+        return no(Phrase(u"%1 logs %2 and cannot take %3 from %4")
                       .arg(lower, replica.binlogFormat, master.binlogFormat, upper));
     case Obstacle::Filtered:
-        return no(
-            QStringLiteral("%1 has replication filters and %2 has none (VerifyReplicationFilters)").arg(upper, lower));
+        return no(Phrase(u"%1 has replication filters and %2 has none (VerifyReplicationFilters)").arg(upper, lower));
     case Obstacle::ServerId:
-        return no(QStringLiteral("%1 and %2 both have server_id %3").arg(lower, upper).arg(replica.serverId));
+        return no(Phrase(u"%1 and %2 both have server_id %3").arg(lower, upper).arg(replica.serverId));
     case Obstacle::ServerUuid:
-        return no(QStringLiteral("%1 and %2 both have server_uuid %3").arg(lower, upper, replica.serverUuid));
+        return no(Phrase(u"%1 and %2 both have server_uuid %3").arg(lower, upper, replica.serverUuid));
     case Obstacle::Delay:
-        return no(QStringLiteral("%1 is delayed by %2 s, more than %3")
-                      .arg(upper)
-                      .arg(master.replication.sqlDelay)
-                      .arg(lower));
+        return no(
+            Phrase(u"%1 is delayed by %2 s, more than %3").arg(upper).arg(master.replication.sqlDelay).arg(lower));
     }
     return Done{};
 }

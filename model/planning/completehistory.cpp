@@ -92,23 +92,23 @@ static bool isAnyRunningSince(const QList<ServerPtr> &replicas, Wall since)
     });
 }
 
-QString whyLossIsHidden(const Cluster &cluster, const Server &master)
+Phrase whyLossIsHidden(const Cluster &cluster, const Server &master)
 {
     const QString name = master.key().toString();
     const QList<ServerPtr> replicas = cluster.replicasOf(master.key());
     const ServerPast &past = master.observation.past;
     if (!past.lostGtids.isEmpty())
-        return QStringLiteral("%1 has lost GTIDs and used them again, so its replicas miss what it has written since")
+        return Phrase(u"%1 has lost GTIDs and used them again, so its replicas miss what it has written since")
             .arg(name);
     if (past.truncatedAfter != Wall{} && !isAnyRunningSince(replicas, past.truncatedAfter))
-        return QStringLiteral("%1 has restarted with %2, which removes the last commits after a "
-                              "crash, and no semi-sync replica is known to have kept its relay log")
+        return Phrase(u"%1 has restarted with %2, which removes the last commits after a "
+                      "crash, and no semi-sync replica is known to have kept its relay log")
             .arg(name,
                  truncatesAsSemiSyncReplica(master.instance.version) ? u"rpl_semi_sync_slave_enabled=ON"
                                                                      : u"init_rpl_role=SLAVE");
     if (!master.instance.readOnly && (master.instance.semiSync.lacksReplicas() || hadStalledCommits(replicas, master)))
-        return QStringLiteral("no replica acknowledged the commits of %1 when it last responded, and a shutdown or "
-                              "KILL QUERY can report a waiting commit as successful")
+        return Phrase(u"no replica acknowledged the commits of %1 when it last responded, and a shutdown or "
+                      "KILL QUERY can report a waiting commit as successful")
             .arg(name);
     return {};
 }

@@ -18,6 +18,6 @@ Status checkHasSentTransactions(const Cluster &cluster, const Server &master);
 Status checkKeepsGtids(const Server &master);
 
 /// Why acknowledged writes of a master may be on no server, although semi-sync and GTIDs show no loss. Empty if there is no such reason.
-QString whyLossIsHidden(const Cluster &cluster, const Server &master);
+Phrase whyLossIsHidden(const Cluster &cluster, const Server &master);
 
 } // namespace baton

@@ -91,6 +91,12 @@ struct StepRecord {
     Duration took = Duration::zero();
     QString outcome;   ///< what happened, in words
     QJsonObject prior; ///< the state found before it, enough to undo it
+
+    /// Whether it was to make a dead master read-only, and could not even read its state. That is the usual result.
+    bool hasMissedDeadMaster() const
+    {
+        return step.kind == StepKind::MakeReadOnly && state == StepState::Failed && prior.isEmpty();
+    }
 };
 
 /// The place in the successor's own binary log from which it could take writes; empty when no step tells.

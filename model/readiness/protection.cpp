@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/readiness/protection.h"
 
-#include "model/analysis/phrase.h"
+#include "model/base/phrasejson.h"
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
 #include "model/durability/sharedplaces.h"
@@ -21,10 +21,11 @@ using namespace Qt::StringLiterals;
 namespace {
 
 struct Shortfall {
-    QString reason, why, remedy;
+    QString reason;
+    Phrase why, remedy;
 };
 
-QString remedyForDoubt(QStringView reason, const Instance &master)
+Phrase remedyForDoubt(QStringView reason, const Instance &master)
 {
     if (reason == u"starts-writable")
         return u"Set read_only=ON in my.cnf. Then switch over, and restart it while it is a replica."_s;
@@ -36,21 +37,22 @@ QString remedyForDoubt(QStringView reason, const Instance &master)
         return u"Discover that replica, or switch its semi-sync off."_s;
     if (reason != u"restored")
         return {};
-    return u"Make sure that no other server was promoted, then "_s
-        + (master.readOnly ? u"run set-writeable -i %1."_s
-                           : u"start a semi-sync replica, or switch semi-sync off on %1."_s)
-              .arg(master.key.toString());
+    return (master.readOnly
+                ? Phrase(u"Make sure that no other server was promoted, then run set-writeable -i %1.")
+                : Phrase(
+                    u"Make sure that no other server was promoted, then start a semi-sync replica, or switch semi-sync off on %1."))
+        .arg(master.key.toString());
 }
 
 Shortfall withoutPolicy(const Cluster &cluster, const Server &master, const Policy &policy,
                         const ConfiguredDurability &configured)
 {
-    const QString why = whyNoPolicy(cluster, master, policy);
+    const Phrase why = whyNoPolicy(cluster, master, policy);
     if (configured.policy == DurabilityPolicy::Unmanaged)
         return {u"unmanaged"_s, u"it has no durability policy"_s,
                 why.isEmpty() ? u"Set Durability to lossless."_s : QString()};
     if (!why.isEmpty())
-        return {u"unsupported"_s, u"it stays unmanaged, because %1"_s.arg(why),
+        return {u"unsupported"_s, Phrase(u"it stays unmanaged, because %1").arg(why),
                 u"Change that, or set Durability to unmanaged for this cluster."_s};
     // Its record is lost, as with a restore of an older backup. It may be a replaced master, whose timeout is its fence.
     if (hasWaitingCommits(master) && hasPolicySettings(master.instance.semiSync))
@@ -74,11 +76,11 @@ Shortfall crashRisk(const Server &master)
     const QString name = master.key().toString();
     const CrashSafety &safety = master.instance.crashSafety;
     if (!safety.syncsBinlog || !safety.flushesLog)
-        return {u"not-durable"_s, u"%1 can lose commits in a crash of its host"_s.arg(name),
+        return {u"not-durable"_s, Phrase(u"%1 can lose commits in a crash of its host").arg(name),
                 u"Set sync_binlog=1 and innodb_flush_log_at_trx_commit=1."_s};
     if (safety.truncatesBinlog || mayTruncateAsSemiSyncReplica(master))
         return {u"truncates-binlog"_s,
-                u"%1 can remove acknowledged commits from its binary log when it restarts"_s.arg(name),
+                Phrase(u"%1 can remove acknowledged commits from its binary log when it restarts").arg(name),
                 safety.truncatesBinlog
                     ? u"Remove init_rpl_role from my.cnf, and restart the server."_s
                     : u"Set rpl_semi_sync_slave_enabled=OFF in my.cnf or upgrade MariaDB, and restart the server."_s};
@@ -89,24 +91,24 @@ Shortfall underPolicy(const Cluster &cluster, const Server &master, const Durabi
                       const LastCommit &last)
 {
     if (!cluster.otherMasters.isEmpty() && master.observation.valid() && !master.instance.readOnly)
-        return {u"split-brain"_s, u"%1 is a writable master too"_s.arg(cluster.otherMasters.first().toString()),
+        return {u"split-brain"_s, Phrase(u"%1 is a writable master too").arg(cluster.otherMasters.first().toString()),
                 u"Make one of the two read-only."_s};
     if (currentMaster(cluster).state == MasterState::InDoubt)
-        return {u"master-in-doubt"_s, u"%1 may no longer be the master"_s.arg(master.key().toString()), {}};
+        return {u"master-in-doubt"_s, Phrase(u"%1 may no longer be the master").arg(master.key().toString()), {}};
     if (!last.doubt.isEmpty())
         return {last.risk.rule.toString(), last.risk.text, remedyForDoubt(last.risk.rule, master.instance)};
     if (!master.observation.valid() && !last.unapplied.isEmpty())
         return {u"sql-thread-failed"_s,
-                u"the last commits of %1 are only in the relay log of %2, whose SQL thread has failed"_s.arg(
-                    master.key().toString(), serverNames(last.unapplied)),
-                last.remedy + u'.'};
+                Phrase(u"the last commits of %1 are only in the relay log of %2, whose SQL thread has failed")
+                    .arg(master.key().toString(), serverNames(last.unapplied)),
+                Phrase(u"%1.").arg(last.remedy)};
     const auto isUsable = [&](const ServerPtr &replica) {
         return record.replicas.contains(replica->key()) && isAcknowledging(*replica)
             && replica->instance.replication.lastSqlErrno == 0;
     };
     // While the master is down, no replica is connected.
     if (master.observation.valid() && std::ranges::none_of(cluster.replicasOf(master.key()), isUsable))
-        return {u"no-replica"_s, u"no working replica acknowledges for %1"_s.arg(master.key().toString()),
+        return {u"no-replica"_s, Phrase(u"no working replica acknowledges for %1").arg(master.key().toString()),
                 u"Start replication on a replica, or add one."_s};
     for (const InstanceKey &key : last.intact) {
         if (hasSkipped(*cluster.find(key)))
@@ -115,7 +117,8 @@ Shortfall underPolicy(const Cluster &cluster, const Server &master, const Durabi
         if (hasServerFilters(*cluster.find(key)))
             return {
                 u"filtered"_s,
-                u"%1 acknowledges, and filters out part of the data, so it can neither take over nor pass on its transactions"_s
+                Phrase(
+                    u"%1 acknowledges, and filters out part of the data, so it can neither take over nor pass on its transactions")
                     .arg(key.toString()),
                 u"Remove binlog_do_db, binlog_ignore_db and replicate_events_marked_for_skip from its my.cnf, and restart it."_s};
     }
@@ -131,8 +134,8 @@ Shortfall withUnfitReplica(Shortfall shortfall, const Cluster &cluster, const Se
         if (const QString why = whyUnfit(*replica, policy);
             !why.isEmpty() && replica->observation.valid() && replica->instance.isReplicating())
             shortfall.remedy =
-                u"%1 cannot acknowledge, because %2. Change that, or start or add another replica."_s.arg(
-                    replica->key().toString(), why);
+                Phrase(u"%1 cannot acknowledge, because %2. Change that, or start or add another replica.")
+                    .arg(replica->key().toString(), why);
     }
     return shortfall;
 }
@@ -240,8 +243,8 @@ Protection protectionOf(const Cluster &cluster, const Server &master, const Poli
                 protection.notes << toText(place);
         }
         if (protection.acknowledgers.size() == 1)
-            protection.notes << u"Only %1 acknowledges, so commits wait if it fails."_s.arg(
-                protection.acknowledgers.first().toString());
+            protection.notes << Phrase(u"Only %1 acknowledges, so commits wait if it fails.")
+                                    .arg(protection.acknowledgers.first().toString());
     }
     protection.ifServerFails =
         lossOfServer(protection, last, record ? countUsable(cluster, master, *record, policy) : 0);
@@ -305,14 +308,14 @@ QStringList protectionLines(const Protection &protection)
     const QString why = protection.state == ProtectionState::Protected
         ? u"commits wait for %1%2"_s.arg(protection.acknowledgers.size() > 1 ? u"one of " : u"",
                                          serverNames(protection.acknowledgers))
-        : protection.why;
+        : QString(protection.why);
     QStringList lines{u"The cluster is %1: %2."_s.arg(stateText(protection), why),
                       protection.remedy.isEmpty() ? QString() : u"Remedy: "_s + protection.remedy,
                       protection.ifServerFails, protection.ifDataCenterFails};
     if (protection.commitsWait && protection.reason == u"restored")
         lines.prepend(u"Commits wait."_s);
     else if (protection.commitsWait && protection.policy == DurabilityPolicy::Strict)
-        lines.prepend(u"Commits wait: %1."_s.arg(toText(say("start-acknowledging") + say("leave-strict"))));
+        lines.prepend(u"Commits wait: %1."_s.arg(Phrase(u"start-acknowledging").then({u"leave-strict"})));
     lines.removeAll(QString());
     for (QString &line : lines)
         line = u"  "_s + printable(line);
@@ -324,19 +327,20 @@ QJsonObject toJson(const Protection &protection)
     QJsonArray acknowledgers;
     for (const InstanceKey &key : protection.acknowledgers)
         acknowledgers << key.toString();
-    return {{u"configured"_s, toString(protection.configured)},
-            {u"policy"_s, toString(protection.policy)},
-            {u"state"_s, toString(protection.state)},
-            {u"reason"_s, protection.reason},
-            {u"why"_s, protection.why},
-            {u"remedy"_s, protection.remedy},
-            {u"acknowledgers"_s, acknowledgers},
-            {u"survivesDataCenter"_s, protection.survivesDataCenter},
-            {u"blocksFailover"_s, protection.blocksFailover},
-            {u"commitsWait"_s, protection.commitsWait},
-            {u"ifServerFails"_s, protection.ifServerFails},
-            {u"ifDataCenterFails"_s, protection.ifDataCenterFails},
-            {u"notes"_s, QJsonArray::fromStringList(protection.notes)}};
+    QJsonObject json{{u"configured"_s, toString(protection.configured)},
+                     {u"policy"_s, toString(protection.policy)},
+                     {u"state"_s, toString(protection.state)},
+                     {u"reason"_s, protection.reason},
+                     {u"acknowledgers"_s, acknowledgers},
+                     {u"survivesDataCenter"_s, protection.survivesDataCenter},
+                     {u"blocksFailover"_s, protection.blocksFailover},
+                     {u"commitsWait"_s, protection.commitsWait},
+                     {u"ifServerFails"_s, protection.ifServerFails},
+                     {u"ifDataCenterFails"_s, protection.ifDataCenterFails},
+                     {u"notes"_s, QJsonArray::fromStringList(protection.notes)}};
+    insertPhrase(json, u"why"_s, protection.why);
+    insertPhrase(json, u"remedy"_s, protection.remedy);
+    return json;
 }
 
 Protection protectionFrom(const QJsonObject &json)
@@ -346,8 +350,8 @@ Protection protectionFrom(const QJsonObject &json)
                               parseDurabilityPolicy(text(u"configured")).value_or(DurabilityPolicy::Unmanaged),
                           .policy = parseDurabilityPolicy(text(u"policy")).value_or(DurabilityPolicy::Unmanaged),
                           .reason = text(u"reason"),
-                          .why = text(u"why"),
-                          .remedy = text(u"remedy"),
+                          .why = phraseIn(json, u"why"_s),
+                          .remedy = phraseIn(json, u"remedy"_s),
                           .survivesDataCenter = json[u"survivesDataCenter"].toBool(),
                           .blocksFailover = json[u"blocksFailover"].toBool(),
                           .commitsWait = json[u"commitsWait"].toBool(),

@@ -21,8 +21,8 @@ struct Protection {
     DurabilityPolicy policy = DurabilityPolicy::Unmanaged; ///< in effect
     ProtectionState state = ProtectionState::NotProtected;
     QString reason{}; ///< a code that scripts may read; empty while it is protected
-    QString why{};    ///< the same as a clause
-    QString remedy{}; ///< empty if Baton ends that by itself, or nothing can
+    Phrase why{};     ///< the same as a clause
+    Phrase remedy{};  ///< empty if Baton ends that by itself, or nothing can
     QList<InstanceKey> acknowledgers{};
     bool survivesDataCenter = false; ///< it is protected, and only replicas in other data centres acknowledge
     bool blocksFailover = false;     ///< the policy would refuse an automatic failover now

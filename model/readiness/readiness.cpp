@@ -75,7 +75,7 @@ bool isDelayedAndAcknowledges(const ServerPtr &replica)
     return replica->instance.replication.sqlDelay > 0 && replica->instance.semiSync.replicaStatus;
 }
 
-GateVerdict nobodyCan(const QString &why, const QString &remedy = {})
+GateVerdict nobodyCan(const Phrase &why, const Phrase &remedy = {})
 {
     return {Gate::NoCandidate, why, remedy};
 }
@@ -91,8 +91,8 @@ std::optional<GateVerdict> lastFailure(const Server &master, const QList<Recover
     if (master.observation.valid() || newest == attempts.cend() || newest->end == Wall{} || newest->successful)
         return std::nullopt;
     const QString why = newest->errors.isEmpty() ? QStringLiteral("no reason is recorded") : newest->errors.join(u"; ");
-    return nobodyCan(QStringLiteral("the last attempt failed at %1 UTC: %2").arg(toSqlText(newest->end), why),
-                     QStringLiteral("fix that; recover -i %1 tries again at once").arg(master.key().toString()));
+    return nobodyCan(Phrase(u"the last attempt failed at %1 UTC: %2").arg(toSqlText(newest->end), why),
+                     Phrase(u"fix that; recover -i %1 tries again at once").arg(master.key().toString()));
 }
 
 void noteOutage(Readiness &readiness, const Cluster &cluster, const Server &master, const QList<Recovery> &attempts)
@@ -218,18 +218,15 @@ std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &co
     noteOutage(readiness, cluster, *master, attempts);
     if (const DurabilityRecord *record = durabilityOf(*master); record && record->successor.isValid()) {
         readiness.nobodyWrites = false; // the advice for that would interfere
-        readiness.blockers << nobodyCan(
-            QStringLiteral("%1 is taking over, or has done so").arg(record->successor.toString()));
+        readiness.blockers << nobodyCan(Phrase(u"%1 is taking over, or has done so").arg(record->successor.toString()));
         return readiness;
     }
     const Finding death = deathOf(cluster, *master, policy, now);
     readiness.blockers = obstaclesTo(death, context, policy, now);
-    if (!death.facts.everSeen) {
-        const Phrases why = say("never-answered", {master->key().toString()}), remedy = say("check-name");
-        readiness.blockers << GateVerdict{Gate::EvidenceLacking, toText(why), toText(remedy),
-                                          Duration::zero(),      why,         remedy};
-    }
-    for (const QString &why : rehearsal.hooks)
+    if (!death.facts.everSeen)
+        readiness.blockers << GateVerdict{
+            Gate::EvidenceLacking, {u"never-answered", {master->key().toString()}}, {u"check-name"}};
+    for (const Phrase &why : rehearsal.hooks)
         readiness.blockers << nobodyCan(why);
     if (const auto failure = lastFailure(*master, attempts))
         readiness.blockers << *failure;
@@ -257,7 +254,7 @@ std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &co
     readiness.worst = kHangNoticed + std::max(longestWait, readiness.silentWait) + longestUntilPromotion(*plan, policy);
     readiness.isWorstUnknown = behind > 1s; // one second is rounding
     if (readiness.isWorstUnknown)
-        readiness.warnings << kWorstIsUnknown.arg(plan->successor.toString());
+        readiness.warnings << Phrase(kWorstIsUnknown).arg(plan->successor.toString());
     return readiness;
 }
 
@@ -300,10 +297,9 @@ QString toText(const Readiness &readiness)
     const QString master = readiness.master.toString();
     const QString now = noWriterText(readiness);
     if (!readiness.ready()) {
-        QStringList reasons;
+        Phrases reasons;
         for (const GateVerdict &blocker : readiness.blockers)
-            reasons << (blocker.remedy.isEmpty() ? blocker.why
-                                                 : QStringLiteral("%1 (%2)").arg(blocker.why, blocker.remedy));
+            reasons << (blocker.remedy.isEmpty() ? blocker.why : Phrase(u"%1 (%2)").arg(blocker.why, blocker.remedy));
         return QStringLiteral("%1: no replica would take over from %2: %3.")
                    .arg(cluster, master, reasons.join(QStringLiteral("; ")))
             + now;
@@ -322,15 +318,9 @@ QString toText(const Readiness &readiness)
 bool saysTheSame(const Readiness &a, const Readiness &b)
 {
     const auto isSame = [](const GateVerdict &one, const GateVerdict &other) {
-        const auto codes = [](const GateVerdict &verdict) {
-            QStringList list;
-            for (const Phrase &phrase : verdict.whySaid)
-                list << phrase.code;
-            return list;
-        };
         const bool countsDown =
-            !one.whySaid.isEmpty() && (one.gate == Gate::AntiFlapping || one.gate == Gate::Confirming);
-        return one.gate == other.gate && codes(one) == codes(other) && (countsDown || one.why == other.why);
+            !one.why.namedClauses().isEmpty() && (one.gate == Gate::AntiFlapping || one.gate == Gate::Confirming);
+        return one.gate == other.gate && (countsDown ? one.why.code() == other.why.code() : one.why == other.why);
     };
     return a.master == b.master && a.successor == b.successor && a.mayLose == b.mayLose && a.whyMayLose == b.whyMayLose
         && a.silentWait == b.silentWait && a.nobodyWrites == b.nobodyWrites && a.clusterAlias == b.clusterAlias

@@ -25,10 +25,10 @@ struct Readiness {
     Duration worst = Duration::zero();
     bool nobodyWrites = false; ///< the master is read-only now
     bool mayLose = false;      ///< a failover can lose acknowledged writes
-    QString whyMayLose;
+    Phrase whyMayLose;
     Duration silentWait = Duration::zero(); ///< how long the master may be unresponsive before it is replaced
     QList<GateVerdict> blockers;            ///< everything that would keep Baton from the failover
-    QStringList warnings;                   ///< what else would go wrong
+    Phrases warnings;                       ///< what else would go wrong
     QList<Check> checks{};                  ///< the doctor's other results; readinessOf() leaves this empty
 
     QList<ServerProblem> problems{}; ///< those of the blockers and warnings that lie in the servers

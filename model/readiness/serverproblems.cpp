@@ -46,7 +46,7 @@ bool hasWitness(const Cluster &cluster, const InstanceKey &master)
     });
 }
 
-ServerProblem warning(QStringView rule, const InstanceKey &server, const QString &why, const QString &remedy = {})
+ServerProblem warning(QStringView rule, const InstanceKey &server, const Phrase &why, const Phrase &remedy = {})
 {
     return {rule, server, {Gate::Open, why, remedy}};
 }
@@ -60,7 +60,7 @@ Problems refusalsOf(const QList<ServerPtr> &replicas, const Rehearsal &rehearsal
             refusals << ServerProblem{
                 u"login",
                 server->key(),
-                {gate, QStringLiteral("%1 refuses new connections: %2").arg(server->key().toString(), why), {}}};
+                {gate, Phrase(u"%1 refuses new connections: %2").arg(server->key().toString(), why), {}}};
     }
     return refusals;
 }
@@ -73,8 +73,8 @@ Problems problemsOfMaster(const Server &master, const ServerTrial &trial)
     if (trial.startsWritable)
         problems << warning(
             u"read-only-restart", master.key(),
-            QStringLiteral(
-                "%1 starts writable, so it could take a write when it returns after a failover: configure read_only=ON there")
+            Phrase(
+                u"%1 starts writable, so it could take a write when it returns after a failover: configure read_only=ON there")
                 .arg(master.key().toString()));
     return problems;
 }
@@ -87,8 +87,8 @@ Problems problemsOfVersions(const QList<ServerPtr> &replicas, const Server &succ
             && std::is_lt(ServerVersion::compareMajor(successor.instance.version, replica->instance.version)))
             problems << warning(
                 u"version", replica->key(),
-                QStringLiteral(
-                    "%1 runs a newer version: if it alone has the last transactions and %2 cannot apply them, it is promoted and the older servers are lost")
+                Phrase(
+                    u"%1 runs a newer version: if it alone has the last transactions and %2 cannot apply them, it is promoted and the older servers are lost")
                     .arg(replica->key().toString(), successor.key().toString()));
     }
     return problems;
@@ -104,25 +104,28 @@ Problems problemsOfReplicas(const QList<ServerPtr> &replicas, const Policy &poli
         if (!trial.lockHolders.isEmpty())
             problems << warning(
                 u"replication-stalled", key,
-                u"the SQL thread of %1 waits for a lock, which a failover may have to end: it is held by %2"_s.arg(
-                    key.toString(), trial.lockHolders));
+                Phrase(u"the SQL thread of %1 waits for a lock, which a failover may have to end: it is held by %2")
+                    .arg(key.toString(), trial.lockHolders));
         if (trial.usesSourceList)
             problems << warning(
                 u"source-list", key,
-                u"%1 has SOURCE_CONNECTION_AUTO_FAILOVER=1 and may choose another master during a failover "
-                u"(switch it off, as Baton does when it repoints a replica)"_s.arg(key.toString()));
+                Phrase(u"%1 has SOURCE_CONNECTION_AUTO_FAILOVER=1 and may choose another master during a failover "
+                       u"(switch it off, as Baton does when it repoints a replica)")
+                    .arg(key.toString()));
         if (!policy.pseudoGtid || replica->instance.usesGtid() || replicas.size() < 2)
             continue;
         if (!trial.reordering.isEmpty())
             problems << warning(
                 u"commit-order", key,
-                u"%1 has %2: Pseudo-GTID cannot use its binlog, so a replica that is behind may be lost "
-                u"(preserve the commit order, or use GTID)"_s.arg(key.toString(), trial.reordering));
+                Phrase(u"%1 has %2: Pseudo-GTID cannot use its binlog, so a replica that is behind may be lost "
+                       u"(preserve the commit order, or use GTID)")
+                    .arg(key.toString(), trial.reordering));
         if (replica->instance.replication.hasFilters)
             problems << warning(
                 u"filters", key,
-                u"%1 has replication filters: if they drop the Pseudo-GTID entries, a replica may be lost "
-                u"(check with last-pseudo-gtid -i %1)"_s.arg(key.toString()));
+                Phrase(u"%1 has replication filters: if they drop the Pseudo-GTID entries, a replica may be lost "
+                       u"(check with last-pseudo-gtid -i %1)")
+                    .arg(key.toString()));
     }
     return problems;
 }
@@ -135,12 +138,11 @@ Problems problemsOfSuccessor(const InstanceKey &successor, const ServerTrial &tr
         problems << ServerProblem{u"privileges",
                                   successor,
                                   {Gate::NoCandidate,
-                                   QStringLiteral("Baton's account lacks privileges to promote %1").arg(name),
+                                   Phrase(u"Baton's account lacks privileges to promote %1").arg(name),
                                    trial.missingRights.join(QStringLiteral("; "))}};
     for (const QString &account : trial.missingAccounts)
-        problems << warning(
-            u"replication-account", successor,
-            QStringLiteral("replicas could not log in to %1: it has no account '%2'").arg(name, account));
+        problems << warning(u"replication-account", successor,
+                            Phrase(u"replicas could not log in to %1: it has no account '%2'").arg(name, account));
     return problems;
 }
 
@@ -153,9 +155,8 @@ FailoverForecast forecastFailover(const Cluster &cluster, const ServerPtr &maste
     const QList<ServerPtr> replicas = cluster.replicasOf(key);
     Problems problems;
     if (!replicas.isEmpty() && !hasWitness(cluster, key)) {
-        const Phrases why = say("no-witness-left", {key.toString()});
-        problems << ServerProblem{
-            u"no-candidate", key, {Gate::EvidenceLacking, toText(why), {}, Duration::zero(), why, {}}};
+        const Phrase why = Phrase(u"no-witness-left", {key.toString()});
+        problems << ServerProblem{u"no-candidate", key, {Gate::EvidenceLacking, why, {}}};
     }
     if (const Status apart = checkHoldsNoBackend(*master, policy); !apart.ok())
         problems << ServerProblem{u"no-candidate", key, refusedByPlanner(apart.error())};

@@ -26,7 +26,7 @@ struct ServerTrial {
 /// What was tried out in advance for the next failover.
 struct Rehearsal {
     QHash<InstanceKey, ServerTrial> servers; ///< only servers with a problem
-    QStringList hooks;                       ///< why hooks that can stop a failover would fail
+    Phrases hooks;                           ///< why hooks that can stop a failover would fail
     friend bool operator==(const Rehearsal &, const Rehearsal &) = default;
 };
 

@@ -52,10 +52,10 @@ Status checkOutsideGroup(const Instance &server)
 {
     if (!server.belongsToGroup())
         return Done{};
-    const QString text = server.topologyKind() == TopologyKind::Galera
-        ? QStringLiteral("%1 is a node of a Galera cluster, which chooses its writable servers itself")
-        : QStringLiteral(
-            "%1 is configured for Group Replication (group_replication_group_name), which elects its primary itself");
+    const Phrase text = server.topologyKind() == TopologyKind::Galera
+        ? Phrase(u"%1 is a node of a Galera cluster, which chooses its writable servers itself")
+        : Phrase(
+            u"%1 is configured for Group Replication (group_replication_group_name), which elects its primary itself");
     return Error{ErrorCode::Conflict, text.arg(server.key.toString())};
 }
 

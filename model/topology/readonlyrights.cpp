@@ -66,15 +66,14 @@ const AccountRights *accountOf(const SessionOwner &owner, const QList<AccountRig
     return best;
 }
 
-QString warnOfAccount(const QString &account, const Instance &master)
+Phrase warnOfAccount(const QString &account, const Instance &master)
 {
     const QString right = master.version.isMariaDb() && master.version.isAtLeast(10, 11)
         ? QStringLiteral("READ_ONLY ADMIN")
         : master.version.isMariaDb() && master.version.isAtLeast(10, 5) ? QStringLiteral("SUPER, READ_ONLY ADMIN")
                                                                         : QStringLiteral("SUPER");
-    return QStringLiteral(
-               "%1 has sessions on %2 and may write there even when it is read-only, also after another server has "
-               "taken over. REVOKE %3 ON *.* FROM %1 ends that for new sessions")
+    return Phrase(u"%1 has sessions on %2 and may write there even when it is read-only, also after another server has "
+                  "taken over. REVOKE %3 ON *.* FROM %1 ends that for new sessions")
         .arg(account, master.key.toString(), right);
 }
 

@@ -24,6 +24,6 @@ struct SessionOwner {
 const AccountRights *accountOf(const SessionOwner &owner, const QList<AccountRights> &accounts);
 
 /// What is wrong with an account (`'app'@'%'`) that has sessions on a master and may write there although it is read-only.
-QString warnOfAccount(const QString &account, const Instance &master);
+Phrase warnOfAccount(const QString &account, const Instance &master);
 
 } // namespace baton

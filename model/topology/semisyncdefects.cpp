@@ -24,14 +24,14 @@ qint64 firstUnsafeBinlog(const Server &server)
     return first;
 }
 
-QString binlogNumberDoubt(const Server &master)
+Phrase binlogNumberDoubt(const Server &master)
 {
     constexpr qint64 kUnseenFiles = 10;
     const qint64 first = firstUnsafeBinlog(master);
     if (master.instance.binlog.fileNumber() < first - kUnseenFiles)
         return {};
-    return u"%1 is near or past binary log %2, after which semi-sync no longer waits"_s.arg(master.key().toString(),
-                                                                                            QString::number(first - 1));
+    return Phrase(u"%1 is near or past binary log %2, after which semi-sync no longer waits")
+        .arg(master.key().toString(), QString::number(first - 1));
 }
 
 int semiSyncOffAtDigits(int before, const Instance &now)

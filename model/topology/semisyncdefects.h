@@ -18,7 +18,7 @@ qint64 firstUnsafeBinlog(const Server &server);
 
 /// Why the commits of a master may no longer wait for that reason; empty if they do. It holds a few files early, because the master can
 /// go on to the next ones after Baton has last reached it.
-QString binlogNumberDoubt(const Server &master);
+Phrase binlogNumberDoubt(const Server &master);
 
 /// ServerPast::semiSyncOffAtDigits after a complete response.
 int semiSyncOffAtDigits(int before, const Instance &now);

@@ -22,11 +22,11 @@ inline bool isPartlyRebuilt(const Server &server)
     return server.marks.tags.value(kSkippedTag.toString()) == kUnfinishedRebuild;
 }
 
-inline QString skippedText(const Server &server)
+inline Phrase skippedText(const Server &server)
 {
     if (isPartlyRebuilt(server))
-        return QStringLiteral("%1 may lack rows, because its rebuild has not finished").arg(server.key().toString());
-    return QStringLiteral("%1 has skipped a transaction, and may lack its rows").arg(server.key().toString());
+        return Phrase(u"%1 may lack rows, because its rebuild has not finished").arg(server.key().toString());
+    return Phrase(u"%1 has skipped a transaction, and may lack its rows").arg(server.key().toString());
 }
 
 } // namespace baton

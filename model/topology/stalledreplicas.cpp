@@ -119,34 +119,43 @@ bool cannotCatchUp(const Instance &replica)
     return stall == Stall::DiskFull || stall == Stall::SameServerId || stall == Stall::Discarding;
 }
 
-QString describeStall(const Instance &replica)
+Phrase describeStall(const Instance &replica)
 {
     const QString name = replica.key.toString();
     const QString source = replica.replication.master.toString();
     switch (replica.replication.stall) {
     case Stall::None: break;
     case Stall::DiskFull:
-        return u"%1 receives nothing from %2, because its IO thread waits for disk space. Free some space there."_s.arg(
-            name, source);
+        return Phrase(
+                   u"%1 receives nothing from %2, because its IO thread waits for disk space. Free some space there.")
+            .arg(name, source);
     case Stall::RelayLogLimit:
-        return u"%1 receives nothing from %2, because its relay logs have reached relay_log_space_limit. Find out "
-               "what holds up its SQL thread."_s.arg(name, source);
+        return Phrase(
+                   u"%1 receives nothing from %2, because its relay logs have reached relay_log_space_limit. Find out "
+                   "what holds up its SQL thread.")
+            .arg(name, source);
     case Stall::OtherServer:
-        return u"%1 receives nothing from %2, because it is still connected to another server of that name. Run "
-               "restart-replica -i %1."_s.arg(name, source);
+        return Phrase(u"%1 receives nothing from %2, because it is still connected to another server of that name. Run "
+                      "restart-replica -i %1.")
+            .arg(name, source);
     case Stall::SameServerId:
-        return u"%1 has discarded the transactions of a master with the same server_id (%2). Give it another "
-               "server_id, and rebuild it."_s.arg(name, QString::number(replica.serverId));
+        return Phrase(u"%1 has discarded the transactions of a master with the same server_id (%2). Give it another "
+                      "server_id, and rebuild it.")
+            .arg(name, QString::number(replica.serverId));
     case Stall::Discarding:
-        return u"%1 reads the binary log of %2, but discards its transactions. Check its server_id and "
-               "IGNORE_SERVER_IDS, and rebuild it."_s.arg(name, source);
+        return Phrase(u"%1 reads the binary log of %2, but discards its transactions. Check its server_id and "
+                      "IGNORE_SERVER_IDS, and rebuild it.")
+            .arg(name, source);
     case Stall::SourceReset:
-        return u"%1 misses what %2 writes, because %2 has lost GTIDs and uses them again, as after RESET MASTER. "
-               "If %2 has lost rows too, its replicas have the only copies. If not, rebuild all of them, then run forget -i %2."_s
-                   .arg(name, source);
+        return Phrase(
+                   u"%1 misses what %2 writes, because %2 has lost GTIDs and uses them again, as after RESET MASTER. "
+                   "If %2 has lost rows too, its replicas have the only copies. If not, rebuild all of them, then run forget -i %2.")
+            .arg(name, source);
     case Stall::Unknown:
-        return u"%1 receives nothing while %2 writes, although its IO thread runs. Check its disk and the network "
-               "between them, then run restart-replica -i %1."_s.arg(name, source);
+        return Phrase(
+                   u"%1 receives nothing while %2 writes, although its IO thread runs. Check its disk and the network "
+                   "between them, then run restart-replica -i %1.")
+            .arg(name, source);
     }
     return {};
 }

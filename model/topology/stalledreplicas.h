@@ -24,6 +24,6 @@ ServerPtr masterWithSameServerId(const Instance &replica, const FindServer &find
 bool cannotCatchUp(const Instance &replica);
 
 /// Two sentences: the likely cause, and the remedy. Empty for a server that is not stalled.
-QString describeStall(const Instance &replica);
+Phrase describeStall(const Instance &replica);
 
 } // namespace baton

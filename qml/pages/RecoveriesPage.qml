@@ -135,7 +135,8 @@ FocusScope {
                     width: parent.width
                     visible: text !== "" && page.current?.state === RecoveryState.Succeeded
                     known: dossier.plan.knownLoss ?? 0
-                    whyUnknown: dossier.plan.unknownLoss === "" && page.current?.errors.length > 0 ? undefined : dossier.plan.unknownLoss
+                    whyUnknown: dossier.plan.unknownLoss === "" && page.current?.errors.length > 0 ? undefined
+                        : dossier.plan.unknownLossPhrase ? { text: dossier.plan.unknownLoss, textPhrase: dossier.plan.unknownLossPhrase } : dossier.plan.unknownLoss
                 }
                 Flow {
                     width: parent.width
@@ -162,8 +163,8 @@ FocusScope {
                             required property var modelData
                             objectName: "step:" + modelData.kind
                             width: parts.width
-                            iconName: Plans.isExpectedFailure(modelData) ? "minus" : Plans.progressIcon(Plans.progressOf(modelData.state))
-                            ink: modelData.state === "failed" && !Plans.isExpectedFailure(modelData) ? Theme.color.critical : Theme.color.text
+                            iconName: modelData.unreachable ? "minus" : Plans.progressIcon(Plans.progressOf(modelData.state))
+                            ink: modelData.state === "failed" && !modelData.unreachable ? Theme.color.critical : Theme.color.text
                             text: Plans.step(modelData.kind, modelData.targetKey, modelData.otherKey)
                             note: [qsTr("after %1").arg(Format.milliseconds(modelData.afterMs)), Format.milliseconds(modelData.tookMs), page.resultOf(modelData)]
                                 .filter(part => part !== "").join(" · ")
@@ -179,7 +180,7 @@ FocusScope {
                         delegate: BText {
                             required property string modelData
                             width: parts.width
-                            text: Format.unbroken(Phrases.logged(modelData))
+                            text: Format.unbroken(Phrases.brief(modelData))
                             font.pixelSize: Theme.small
                             wrapMode: Text.WrapAtWordBoundaryOrAnywhere
                         }
@@ -215,7 +216,7 @@ FocusScope {
         ].filter(fact => fact !== "")
     }
     function resultOf(step) {
-        const result = Plans.isExpectedFailure(step) ? Plans.expectedFailure() : Plans.progress(Plans.progressOf(step.state))
+        const result = step.unreachable ? Plans.expectedFailure() : Plans.progress(Plans.progressOf(step.state))
         return [step.state === "done" ? "" : result, Phrases.said(step.outcome)].filter(part => part !== "").join(": ")
     }
     function table() {

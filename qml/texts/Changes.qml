@@ -20,26 +20,26 @@ QtObject {
         const isLoss = problem => losses.includes(problem.code)
         const problems = all.filter(isLoss).concat(all.filter(problem => !isLoss(problem))).map(problem => rowOf(
             isLoss(problem) || problem.code === restated[plan.danger?.code] ? "critical" : Words.severityName(Statements.severityOf(problem.severity)),
-            isLoss(problem) ? Phrases.verdict(problem) : qsTr("Afterwards: %1").arg(Phrases.verdict(problem)),
-            Statements.joined(Array.from(problem.consequences).map(one => Phrases.verdict(one)))))
-        const danger = foresees(afterwards, restated[plan.danger?.code]) ? "" : Phrases.verdict(plan.danger)
+            isLoss(problem) ? Phrases.said(problem) : qsTr("Afterwards: %1").arg(Phrases.said(problem)),
+            Statements.joined(Array.from(problem.consequences).map(one => Phrases.said(one)))))
+        const danger = foresees(afterwards, restated[plan.danger?.code]) ? "" : Phrases.said(plan.danger)
         return problems.filter(row => row.severity === "critical").concat(
             rowOf(afterwards?.allClear ? "" : "critical", danger),
             problems.filter(row => row.severity !== "critical"),
             Array.from(plan.warnings).map(warning => rowOf("warning", Phrases.said(warning))),
-            rowOf("", Phrases.verdict(afterwards?.allClear), Phrases.verdict(afterwards?.protection))).filter(row => row.text !== "")
+            rowOf("", Phrases.said(afterwards?.allClear), Phrases.said(afterwards?.protection))).filter(row => row.text !== "")
     }
 
     function ofDrain(preview: var): var {
         const parts = Array.from(preview?.clusters ?? [])
         const placeOf = part => parts.length > 1 ? part.cluster ?? "" : ""
         const all = preview ? Array.of(preview).concat(parts) : []
-        const danger = Phrases.verdict(preview?.danger)
+        const danger = Phrases.said(preview?.danger)
         const unprotected = Array.from(preview?.unprotected ?? []).join(", ")
-        return all.filter(part => part.why).map(part => rowOf("critical", qsTr("Blocked: %1").arg(part.cluster ?? part.name), Phrases.verdict(part.why))).concat(
+        return all.filter(part => part.why).map(part => rowOf("critical", qsTr("Blocked: %1").arg(part.cluster ?? part.name), Phrases.said(part.why))).concat(
             preview?.danger ? rowOf("warning", unprotected === "" ? danger : qsTr("%1: %2").arg(unprotected).arg(danger)) : [],
-            ...parts.map(part => Array.from(part.changes).filter(one => one.code === "drain-switchover").map(one => rowOf("warning", Phrases.verdict(one), placeOf(part)))),
-            ...all.map(part => Array.from(part.notes ?? []).map(note => rowOf("warning", Phrases.verdict(note), placeOf(part)))))
+            ...parts.map(part => Array.from(part.changes).filter(one => one.code === "drain-switchover").map(one => rowOf("warning", Phrases.said(one), placeOf(part)))),
+            ...all.map(part => Array.from(part.notes ?? []).map(note => rowOf("warning", Phrases.said(note), placeOf(part)))))
     }
 
     function withdrawn(): string { return qsTr("The topology has changed, so this preview is withdrawn. Nothing was done.") }

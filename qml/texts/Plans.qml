@@ -80,7 +80,7 @@ QtObject {
         }
     }
     /// What the service says of a dangerous change, and what is to be typed.
-    function question(danger) { return Format.unbroken(Statements.joined([Phrases.verdict(danger), qsTr("Type %1 to confirm.").arg(danger.name)])) }
+    function question(danger) { return Format.unbroken(Statements.joined([Phrases.said(danger), qsTr("Type %1 to confirm.").arg(danger.name)])) }
     /// The label of the button that confirms a dangerous change: its statement, where it has a single one. Empty for other changes.
     function danger(verb) {
         switch (verb) {
@@ -170,9 +170,6 @@ QtObject {
     /// The StepProgress of a step's `state` in the API.
     function progressOf(word) { return StepProgress[word.charAt(0).toUpperCase() + word.slice(1)] ?? StepProgress.Unknown }
     /// A failover tries to make the old master read-only in case it is still up. Not reaching it is the usual result.
-    function isExpectedFailure(step) {
-        return step.kind === "fence" && /Can't connect|Lost connection|gone away|Unknown .*host|not respond|accepts no connection/.test(step.outcome)
-    }
     function expectedFailure() { return qsTr("unreachable, as expected") }
     function progressIcon(value) {
         switch (value) {
@@ -202,7 +199,7 @@ QtObject {
         case Refusal.NotAllowed: return qsTr("Permission denied: your user or the service is read-only. See the settings HTTPAuthUser, PowerAuthUsers, PowerAuthGroups and ReadOnly.")
         case Refusal.LeaderElsewhere: return qsTr("This node is not the leader. Connect to %1.").arg(Session.leaderName)
         case Refusal.NotReached: return message === "" ? qsTr("The service is unreachable.")
-                                                       : qsTr("The service is unreachable: %1").arg(message)
+                                                       : qsTr("The service is unreachable: %1").arg(Phrases.said(message))
         default: return Phrases.said(message)
         }
     }

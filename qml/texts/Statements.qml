@@ -38,10 +38,11 @@ QtObject {
 
     /// The short form, with servers named as in the tree.
     function summary(cluster: var): string {
-        return isCurrent() ? Format.titled(joined(Array.from(cluster?.statement?.summary ?? []).map(sentence => Phrases.said(sentence)))) : ""
+        return isCurrent() ? Format.titled(joined(Array.from(cluster?.statement?.summary ?? [])
+            .map((sentence, index) => Phrases.of(cluster.statement.summaryPhrase?.[index], sentence)))) : ""
     }
     function lineText(line: var): string {
-        const text = Phrases.of(line.said ?? [], line.text)
+        const text = Phrases.said(line)
         if (line.kind !== "blocker" && line.kind !== "warning")
             return text
         return (line.kind === "blocker" ? qsTr("Blocker: %1.") : qsTr("Warning: %1.")).arg(text.replace(/[.。]$/, ""))
@@ -53,11 +54,11 @@ QtObject {
     /// The whole statement as `{kind, text, remedy}`. Of a service that makes none, its blockers, or else its readiness line.
     function lines(cluster: var): var {
         const blockers = Array.from(cluster?.readiness?.blockers ?? [])
-        const older = blockers.length > 0 ? blockers.map(blocker => ({ kind: "blocker", text: blocker.why, said: blocker.whySaid }))
+        const older = blockers.length > 0 ? blockers.map(blocker => ({ kind: "blocker", text: blocker.why }))
                                           : [{ kind: "outcome", text: cluster?.readiness?.text }]
         return (cluster?.statement?.lines ?? older).filter(line => isCurrent() && line.text && isShown(line)).map(line => {
             const blocker = blockers.find(one => one.why === line.text)
-            return { kind: line.kind, text: lineText(line), remedy: Phrases.of(blocker?.remedySaid ?? [], blocker?.remedy ?? "") }
+            return { kind: line.kind, text: lineText(line), remedy: Phrases.sentence(blocker?.remedyPhrase, blocker?.remedy ?? "") }
         })
     }
 }

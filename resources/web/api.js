@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Polls what the current view reads. Unlike the feed, these requests are compressed, pass any
 // authenticating proxy, and are forwarded to the leader by a raft follower.
-import { t } from './i18n.js';
+import { serviceText, t } from './i18n.js';
 
 const TIMEOUT_MS = 10_000;
 const CHANGE_TIMEOUT_MS = 130_000; // the service responds with 504 after two minutes
@@ -38,7 +38,7 @@ export async function request(url, method = 'GET') {
   } catch {
     body = undefined; // a proxy's error page or login form
   }
-  if (body?.Code === 'ERROR') throw new ServiceError(body.Message, response.status, body.Details);
+  if (body?.Code === 'ERROR') throw new ServiceError(serviceText(body.Message, body.MessagePhrase), response.status, body.Details);
   if (!response.ok || body === undefined) throw new Error(t('Unexpected response (HTTP %1).', response.status));
   return {
     value: (body?.Code === 'OK' ? body.Details : body) ?? [], // some empty lists are null

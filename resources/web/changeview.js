@@ -30,7 +30,7 @@ function fieldView({ name, label, options, value }, user) {
 /** @param {Action} action @param {Destination} destination */
 function destinationView(action, destination) {
   const name = address(destination.key);
-  if (!destination.possible) return note(`${name}: ${serviceText(destination.why)}`);
+  if (!destination.possible) return note(`${name}: ${serviceText(destination.why, destination.whyPhrase)}`);
   const move = moveTo(action, destination);
   return choice(move, `${name} · ${operationOf(move.kind).title}`);
 }

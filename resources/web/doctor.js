@@ -12,9 +12,9 @@ function ruleCard(checks) {
   return h(`div.card.${severity}`, [
     h('div.head', [h('strong', rule), badge(verdict(severity, levelText(severity)))]),
     ...checks.flatMap((check, index) => [
-      check.consequence !== checks[index - 1]?.consequence && h('p', serviceText(check.consequence)),
+      check.consequence !== checks[index - 1]?.consequence && h('p', serviceText(check.consequence, check.consequencePhrase)),
       note(check.servers.join(', ')),
-      check.remedy && h('code', serviceText(check.remedy)),
+      check.remedy && h('code', serviceText(check.remedy, check.remedyPhrase)),
     ]),
   ]);
 }

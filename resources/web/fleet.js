@@ -25,11 +25,11 @@ export function readFleet(context) {
   const homes = new Map(assessments.value?.flatMap(one => one.detached.map(({ server }) => [server, one.cluster])));
   /** @type {Map<string, ClusterState>} */
   const states = new Map(clusters.value?.filter(({ ClusterName: name }) => assessed.has(name) || !homes.has(name)).map(cluster => {
-    const { state, problems, detached, figures, servers } = assessed.get(cluster.ClusterName) ?? { state: '', problems: [], detached: [] };
+    const { state, problems, detached, figures, servers, advice } = assessed.get(cluster.ClusterName) ?? { state: '', problems: [], detached: [] };
     // Good news needs current data from the leader.
     const shown = stateVerdict(state === 'ok' && (!complete || fromStandby) ? '' : state);
     return [cluster.ClusterName, {
-      cluster, state, ...shown, problems, detached, figures, servers: servers && new Map(servers.map(one => [one.server, one])),
+      cluster, state, ...shown, problems, advice, detached, figures, servers: servers && new Map(servers.map(one => [one.server, one])),
       downtimed: [], isFresh: assessments.fresh, complete,
     }];
   }));

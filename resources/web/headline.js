@@ -25,10 +25,8 @@ function nextStep(context, cluster, problem) {
  * @param {ClusterState} [state]
  */
 export function leadingProblems(state) {
-  const [first, second] = state?.isFresh ? state.problems : [];
-  if (!first) return [];
-  const isContinued = !first.action && !first.commands.length && second?.severity === first.severity && second.servers[0] === first.servers[0];
-  return isContinued ? [first, second] : [first];
+  const problems = state?.isFresh ? state.problems : [];
+  return [...new Set([problems[0], problems[state?.advice ?? 0]])].filter(Boolean);
 }
 
 /** @param {Context} context @param {ClusterState | undefined} state @param {Readiness[]} readiness */
@@ -39,7 +37,7 @@ export function headline(context, state, readiness) {
   if (state?.level !== 'ok') return h('div.headline.unknown', h('div', h('p', t('The state of this cluster is not known now.'))));
   const outcomes = readiness.flatMap(one => one.statement?.lines ?? []).filter(line => line.kind === 'outcome');
   return h('div.headline.ok', [
-    h('div', [h('p', t('No problems.')), ...outcomes.map(line => note(serviceText(line.text)))]),
+    h('div', [h('p', t('No problems.')), ...outcomes.map(line => note(serviceText(line.text, line.textPhrase)))]),
     actionButton(context, clusterAction('graceful-master-takeover-auto', state.cluster)),
   ]);
 }

@@ -2,14 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page's own texts are in translations/web.tsv. Those of the service are translated with the console's files.
 
-/** @typedef {{pattern: RegExp, places: string[], text: string}} Template */
 let catalog = {
   language: 'en',
   texts: /** @type {Map<string, string>} */ (new Map()),
-  codes: /** @type {Map<string, string>} */ (new Map()),
   verdicts: /** @type {Map<string, string>} */ (new Map()),
   steps: /** @type {Map<string, string>} */ (new Map()),
-  templates: /** @type {Template[]} */ ([]),
 };
 
 /** @param {readonly string[]} preferred BCP 47 tags, the best first */
@@ -44,27 +41,16 @@ function readCodes(qml, linguist) {
   }));
 }
 
-/** @param {[string, string]} row @returns {Template} */
-function templateOf([english, text]) {
-  // Free text is accepted only where a sentence quotes it; elsewhere a placeholder is a list of names or a quantity.
-  const source = english.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/([:;("] ?)?%\d/g,
-    (_, before) => (before ? `${before}(.*?)` : '([^\\s,]+(?:, ?[^\\s,]+)*|\\d+ transactions?|\\d\\S* \\S{1,3}(?: \\d+ \\S{1,3})*)'));
-  return { pattern: new RegExp(`^${source}$`), places: english.match(/%\d/g) ?? [], text };
-}
-
 /** @param {string} language @param {(file: string) => Promise<string>} load */
 export async function setLanguage(language, load) {
   const locale = language.replace('-', '_');
-  const files = ['Findings.qml', 'Phrases.qml', 'Plans.qml', ...(language === 'en' ? [] : ['web.tsv', 'service.tsv', 'verdicts.tsv', `baton_${locale}.ts`])];
-  const [findings, phrases, plans, web = '', service = '', verdicts = '', linguist = ''] = await Promise.all(files.map(load));
-  const rows = readTable(service, locale);
+  const files = ['Plans.qml', ...(language === 'en' ? [] : ['web.tsv', 'service.tsv', 'verdicts.tsv', `baton_${locale}.ts`])];
+  const [plans, web = '', service = '', verdicts = '', linguist = ''] = await Promise.all(files.map(load));
   catalog = {
     language,
-    texts: new Map([...rows, ...readTable(web, locale)]),
-    codes: readCodes(findings + phrases, linguist),
+    texts: new Map([...readTable(service, locale), ...readTable(web, locale)]),
     verdicts: new Map(readTable(verdicts, locale)),
     steps: readCodes(plans.split('function ').find(body => body.startsWith('step(')) ?? '', linguist),
-    templates: rows.filter(row => row[0].includes('%')).sort((a, b) => b[0].length - a[0].length).map(templateOf),
   };
 }
 
@@ -74,47 +60,32 @@ const fill = (text, args) => text.replace(/%(\d)/g, (place, number) => String(ar
 /** @param {string} english @param {(string | number)[]} args */
 export const t = (english, ...args) => fill(catalog.texts.get(english) ?? english, args);
 
-/** @param {string} english @returns {string | undefined} */
-function sentence(english) {
-  if (catalog.texts.has(english)) return catalog.texts.get(english);
-  for (const { pattern, places, text } of catalog.templates) {
-    const found = pattern.exec(english);
-    if (!found) continue;
-    const args = found.slice(1).map(arg => (arg.includes(' ') && arg !== english ? serviceText(arg) : arg));
-    return text.replace(/%\d/g, place => args[places.indexOf(place)]);
-  }
-  const named = /^(\S+:\d+): (.+)$/.exec(english);
-  return named ? `${named[1]}: ${serviceText(named[2])}` : undefined;
+/**
+ * Undefined if a code in it is unknown. An argument keeps its full stop only at the end.
+ * @param {Phrase} phrase @returns {string | undefined}
+ */
+function translated(phrase) {
+  if (typeof phrase === 'string') return (phrase.includes(' ') && catalog.texts.get(phrase)) || phrase;
+  const pattern = catalog.verdicts.get(phrase.code) ?? (phrase.code.includes('%') ? catalog.texts.get(phrase.code) ?? phrase.code : undefined);
+  const args = phrase.args.map(translated);
+  if (args.includes(undefined)) return undefined;
+  return pattern?.replace(/%(\d)(?=(.?))/g, (_, number, next) => (args[number - 1] ?? '').replace(/。$/, stop => (/^[ %]?$/.test(next) ? stop : '')));
 }
 
 /**
- * Translates a text of the service. Unknown sentences stay in English.
- * @param {string} english @returns {string}
+ * A text of the service, with a recovery's long UID shortened. It stays in English unless it is a fixed text, or has a known code.
+ * @param {string} english @param {Phrase} [phrase] the member beside it whose name ends with `Phrase`
  */
-export function serviceText(english) {
-  if (catalog.language === 'en') return english;
-  return sentence(english) ?? english.replace(/(.+?)(; |$|\. (?=[A-Z]))/g,
-    (all, part, end) => (end === '. ' ? sentence(`${part}.`) : sentence(part)?.concat(end && '；')) ?? all);
-}
-
-/**
- * Text of coded phrases, with a recovery's long UID shortened.
- * @param {Phrase[] | undefined} phrases @param {string} english
- */
-export function phraseText(phrases, english) {
-  const parts = (phrases ?? []).map(({ code, args }) => fill(catalog.codes.get(code) ?? '', args));
-  const text = parts.length && parts.every(Boolean) ? parts.join(' ') : serviceText(english);
+export function serviceText(english, phrase = english) {
+  const text = catalog.language === 'en' ? english : translated(phrase) ?? english;
   return text.replace(/\b\d{15,}:([0-9a-f]{6})[0-9a-f]{58}\b/g, '$1…');
 }
 
 /**
- * A text of an assessment or a preview, translated by its code.
- * @param {Wording} wording
+ * A text of an assessment or a preview.
+ * @param {Wording} message
  */
-export function wordingText({ code, args, said, text }) {
-  const template = catalog.verdicts.get(code);
-  return template ? fill(template, args.map((arg, index) => phraseText(index ? [] : said, arg))) : text;
-}
+export const wordingText = message => serviceText(message.text, message.textPhrase ?? message);
 
 /** @param {string} kind @param {string} target @param {string} other */
 export const stepText = (kind, target, other) => fill(catalog.steps.get(kind) ?? `${kind} %1 %2`, [target, other]);

@@ -39,7 +39,7 @@ export function stepCard(step) {
   return h('div.card.step', [
     h('div.head', [h('strong', stepTitle(step)),
       isExpected ? badge(verdict('unknown', t('Not possible'))) : step.state && stateBadge(step.state)]),
-    h('p', serviceText(step.why)),
+    h('p', serviceText(step.why, step.whyPhrase)),
     note([step.hooks, serviceText(step.outcome ?? ''), step.tookUs && durationText(step.tookUs / 1_000)].filter(Boolean).join(' · ')),
   ]);
 }
@@ -47,11 +47,12 @@ export function stepCard(step) {
 /** @param {Plan} plan @returns {Child[]} */
 export const lossNotices = plan => [
   plan.knownLoss > 0 && notice('critical', lossText(plan)),
-  plan.unknownLoss && notice('warning', t('Data loss cannot be ruled out: %1', serviceText(plan.unknownLoss))),
+  plan.unknownLoss && notice('warning', t('Data loss cannot be ruled out: %1', serviceText(plan.unknownLoss, plan.unknownLossPhrase))),
 ];
 
 /** @param {Plan} plan @returns {Child[]} */
-export const planWarnings = plan => plan.warnings.map(warning => notice('warning', t('Warning: %1', serviceText(warning))));
+export const planWarnings = plan => plan.warnings
+  .map((warning, index) => notice('warning', t('Warning: %1', serviceText(warning, plan.warningsPhrase?.[index]))));
 
 /**
  * What the plan costs, the worst first, and then what it does.
@@ -67,7 +68,7 @@ export function planOutcome(plan) {
     Boolean(afterwards?.problems.length) && h('h3', t('Afterwards')),
     ...afterwards ? problemNotices(afterwards.problems) : lossNotices(plan),
     ...planWarnings(plan),
-    h('p.outcome', serviceText(plan.summary)),
+    h('p.outcome', serviceText(plan.summary, plan.summaryPhrase)),
     outageMs > 0 && h('p', t('Writes stop for about %1.', durationText(outageMs))),
     assurance && h('p.afterwards', t('Afterwards: %1', assurance)),
     final && h('p.final', t('The point of no return is step %1 of %2: %3.', steps.indexOf(final) + 1, steps.length, stepTitle(final))),

@@ -58,8 +58,8 @@ const factChips = (server, duties) => [
 function dropHints({ read, dragged }) {
   /** @type {Destination[]} */
   const destinations = (dragged && read(path('v2/destinations', ...dragged.target)).value) ?? [];
-  return new Map(destinations.map(({ key, possible, operation, why }) => [address(key),
-    possible ? h('p.drop.possible', operationOf(operation[0]).title) : h('p.drop', serviceText(why))]));
+  return new Map(destinations.map(({ key, possible, operation, why, whyPhrase }) => [address(key),
+    possible ? h('p.drop.possible', operationOf(operation[0]).title) : h('p.drop', serviceText(why, whyPhrase))]));
 }
 
 /** @param {Context} context @param {Cluster} cluster @param {Instance[]} servers @param {ClusterState} [state] */

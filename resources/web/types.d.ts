@@ -24,8 +24,9 @@ interface Server {
   };
 }
 interface Cluster { ClusterName: string; ClusterAlias: string; CountInstances: number }
-interface Phrase { code: string; args: string[] }
-interface Wording extends Phrase { text: string; said?: Phrase[] }
+interface Reason { code: string; args: string[] }
+type Phrase = string | { code: string; args: Phrase[] };
+interface Wording extends Reason { text: string; textPhrase?: Phrase }
 interface AdvisedCommand { name: string; server: string; cluster: string; options: Record<string, string>; line: string }
 interface Problem extends Wording {
   severity: string; servers: string[]; consequences: Wording[]; action: Wording | null; commands: AdvisedCommand[];
@@ -34,12 +35,13 @@ interface Problem extends Wording {
 type Figures = Record<'writes' | 'protection' | 'lag' | 'nextMaster', Wording & { state: string }>;
 interface ServerState { server: string; state: string; label: Wording | null; problems: number[]; roles: string[] }
 /** An older leader gives neither `figures` nor `servers`. */
-interface Assessment { cluster: string; state: string; problems: Problem[]; detached: { server: string }[]; figures?: Figures; servers?: ServerState[] }
+interface Assessment { cluster: string; state: string; problems: Problem[]; advice?: number;
+  detached: { server: string }[]; figures?: Figures; servers?: ServerState[] }
 interface Afterwards { problems: Problem[]; protection: Wording | null; allClear?: Wording | null }
 interface Danger extends Wording { name: string }
 interface Analysis { AnalyzedInstanceKey: Key; ClusterDetails: Cluster; Analysis: string }
-interface Check { rule: string; severity: Level; servers: string[]; consequence: string; remedy: string }
-interface Readiness { statement?: { lines: { kind: string; text: string }[] }; checks: Check[] }
+interface Check { rule: string; severity: Level; servers: string[]; consequence: string; remedy: string; consequencePhrase?: Phrase; remedyPhrase?: Phrase }
+interface Readiness { statement?: { lines: { kind: string; text: string; textPhrase?: Phrase }[] }; checks: Check[] }
 interface Curve { server: string; lagSeconds: (number | null)[] }
 interface Recovery {
   Id: number; UID: string; AnalysisEntry: Analysis; SuccessorKey: Key | null; IsSuccessful: boolean;
@@ -49,16 +51,17 @@ interface Recovery {
 interface PlanKey { host: string; port: number }
 /** As planned, or with its state as reported. */
 interface Step {
-  id: number; kind: string; target: Key | PlanKey | null; other: Key | PlanKey | null; hooks: string; why: string;
+  id: number; kind: string; target: Key | PlanKey | null; other: Key | PlanKey | null; hooks: string; why: string; whyPhrase?: Phrase;
   state?: string; tookUs?: number; outcome?: string;
 }
 interface Plan {
+  summaryPhrase?: Phrase; unknownLossPhrase?: Phrase; warningsPhrase?: Phrase[];
   hash: string; summary: string; stages: { pointOfNoReturn: boolean; steps: Step[] }[]; warnings: string[];
   knownLoss: number; unknownLoss?: string; outageMicroseconds?: number; failed: PlanKey | null; moves?: { server: PlanKey }[];
   afterwards?: Afterwards | null; danger?: Danger | null;
 }
 interface PlanRun { uid: string; ended: boolean; plan: Plan; steps: Step[] }
-interface Destination { key: Key; possible: boolean; why: string; operation: string[] }
+interface Destination { key: Key; possible: boolean; why: string; whyPhrase?: Phrase; operation: string[] }
 interface OldMaster { key: Key; cluster: string }
 interface Pause { cluster: string; owner: string; reason: string; end: string | null }
 interface Brake { engaged: boolean; waiting: string[] }
@@ -105,7 +108,7 @@ interface Operation {
   /** The user picks one of the service's destinations, which are asked for with this query. */
   destinations?: string;
 }
-interface Reply { value: any; size: number; message?: string; warning?: string; reason?: Phrase }
+interface Reply { value: any; size: number; message?: string; warning?: string; reason?: Reason }
 /** `value` is the last good response; `error` is about the last request. */
 interface Resource<T> { value?: T; error?: string; fresh: boolean }
 /** What a view is computed from. */

@@ -59,7 +59,8 @@ Result<QByteArray> AgentClient::send(const QString &host, const AgentCall &call)
     if (reply.ok() && reply->status == 200)
         return reply->body;
     Error error = reply.ok() ? Error{ErrorCode::Refused, QString::fromUtf8(reply->body)} : reply.error();
-    error.message.replace(percentEncoded(agent.token), u"***"_s).replace(agent.token, u"***"_s);
+    error.message =
+        QString(error.message).replace(percentEncoded(agent.token), u"***"_s).replace(agent.token, u"***"_s);
     error.message = error.message.simplified().left(kMostQuoted);
     return agentError(host, call.path.first(), reply.ok() ? error.within(u"status %1"_s.arg(reply->status)) : error);
 }

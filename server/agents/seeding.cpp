@@ -66,7 +66,7 @@ public:
     {
         const Status done = copy();
         const Status allowed = checkMayContinue();
-        const QString error = done.ok() ? QString() : (allowed.ok() ? done : allowed).error().message;
+        const QString error = done.ok() ? Phrase() : (allowed.ok() ? done : allowed).error().message;
         // Whoever sees the seed's end may start the next one at once, unless a transfer has to be stopped first.
         const bool stopsTransfer = !done.ok() && m_hasTransfer;
         if (!stopsTransfer)
@@ -193,7 +193,7 @@ private:
                 return noted.error();
             BATON_TRY(done,
                       isCopied({transferResult(m_seed.target), transferResult(m_seed.source),
-                                m_context.clock.now() - grewAt, now.ok() ? QString() : now.error().message}));
+                                m_context.clock.now() - grewAt, now.ok() ? Phrase() : now.error().message}));
             if (done)
                 return Done{};
             m_context.pause(pause);

@@ -46,7 +46,7 @@ baton_add_library(baton_api
 # The web page, under :/web/. It shares the console's texts and translations of what the service reports.
 file(GLOB web_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/web/*.js)
 foreach(file resources/web/index.html resources/web/style.css resources/web/icon.svg
-    qml/texts/Findings.qml qml/texts/Phrases.qml qml/texts/Plans.qml
+    qml/texts/Plans.qml
     translations/web.tsv translations/service.tsv translations/verdicts.tsv translations/baton_zh_CN.ts translations/baton_zh_TW.ts)
   list(APPEND web_files ${PROJECT_SOURCE_DIR}/${file})
 endforeach()

@@ -12,7 +12,7 @@ HttpReply jsonReply(QByteArray json, int status)
     return {status, QByteArrayLiteral("application/json; charset=UTF-8"), std::move(json), {}};
 }
 
-HttpReply okReply(const QString &message, const QByteArray &details, const ReasonCode &reason)
+HttpReply okReply(const QString &message, const QByteArray &details, const Phrase &reason)
 {
     return jsonReply(okResponse(message, details, reason));
 }

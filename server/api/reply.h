@@ -13,7 +13,7 @@ namespace baton {
 /// 200 with JSON as it is.
 HttpReply jsonReply(QByteArray json, int status = 200);
 /// 200 with APIResponse `OK`; `details` is JSON; empty for null.
-HttpReply okReply(const QString &message, const QByteArray &details = {}, const ReasonCode &reason = {});
+HttpReply okReply(const QString &message, const QByteArray &details = {}, const Phrase &reason = {});
 /// The answer with a field `Warning`, for a request that was carried out but may not be what was meant; an empty `warning` changes
 /// nothing.
 HttpReply warned(HttpReply reply, const QString &warning);

@@ -27,6 +27,7 @@ baton_add_library(baton_background
     housekeeping/pseudogtidwriter.cpp
     checks/readinesskeeper.cpp
     checks/reasonkeeper.cpp
+    checks/assessmentrecorder.cpp
     checks/stepprobes.cpp
     publishing/recordnotices.cpp
     publishing/recoverycount.cpp

@@ -181,7 +181,7 @@ void AccountResolver::Source::takeResult()
     if (!run.valid() || run.wait_for(0s) != std::future_status::ready)
         return;
     const Result<QStringList> passwords = std::exchange(run, {}).get();
-    last = {passwords.valueOr(last.passwords), passwords ? QString() : passwords.error().message, Steady::now()};
+    last = {passwords.valueOr(last.passwords), passwords ? Phrase() : passwords.error().message, Steady::now()};
 }
 
 /// A source has a thread of its own, because a probe that waited for a slow one would miss its deadline. Needs the mutex.

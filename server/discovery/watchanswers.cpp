@@ -37,7 +37,7 @@ static void measure(Metrics &metrics, const ProbeDone &done, Mono dispatched, Du
     sample.total = done.times.done - dispatched;
     sample.instance = done.times.done - done.times.sent;
     if (!done.result.answered)
-        sample.error = done.result.error ? done.result.error->message : QStringLiteral("no response");
+        sample.error = done.result.error ? QString(done.result.error->message) : QStringLiteral("no response");
     count(metrics.counters, done, sample.total > poll);
     metrics.discoveries.add(std::move(sample));
 }

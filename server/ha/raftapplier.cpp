@@ -59,7 +59,7 @@ std::optional<T> RaftApplier::persist(const std::function<Result<T>()> &attempt)
         const Result<T> result = attempt();
         lock.lock();
         m_busySince.reset();
-        m_trouble = result.ok() ? QString() : result.error().message;
+        m_trouble = result.ok() ? Phrase() : result.error().message;
         if (result.ok())
             return *result;
         m_stopAsked.wait_for(lock, 250ms, [this] { return m_isStopping; });

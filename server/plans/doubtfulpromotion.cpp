@@ -79,7 +79,7 @@ std::optional<PlanRunner::Next> PlanRunner::settleDoubt(int index, const Ended &
         return mayHaveHappened ? std::optional(keepCandidate()) : std::nullopt;
     m_lessons.unable.insert(m_result.plan.successor, promotion.record.outcome);
     Result<Plan> again = m_delegate.planAgain(m_lessons);
-    const bool hasNoOther = !again.ok() && (isResumed || again.error().reason.code == u"no-candidate");
+    const bool hasNoOther = !again.ok() && (isResumed || again.error().reason.code() == u"no-candidate");
     if (mayHaveHappened && hasNoOther && m_delegate.stillStands().ok())
         return keepCandidate();
     if (!m_delegate.keepsClosed(m_result.plan.successor))

@@ -451,7 +451,7 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
         if (step.hooks == kRebuildHooks)
             durability().awaitRemoval(m_result.plan);
         const Status ran = m_delegate.runHooks(step);
-        return {ran, ran.ok() ? QStringLiteral("%1 done").arg(step.hooks) : ran.error().message};
+        return {ran, ran.ok() ? QStringLiteral("%1 done").arg(step.hooks) : QString(ran.error().message)};
     }
     return keepRecord(step);
 }

@@ -83,7 +83,7 @@ struct Execution {
     QList<StepRecord> unstoredSteps{}; ///< likewise; see storeMissedSteps()
     QStringList remarks{};             ///< no errors, but the operator has to know: killed sessions
     QString offEvents{};               ///< a remark on the scheduled events that are off on the new master
-    ReasonCode reason{};               ///< of the step that ended the plan
+    Phrase reason{};                   ///< of the step that ended the plan
 };
 
 /// Stores the steps that the backend has missed, which later decisions read: that an old master was attached, for example.

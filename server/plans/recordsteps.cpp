@@ -88,7 +88,7 @@ StepOutcome PlanRunner::keepRecord(const Step &step)
             step.other.toString());
     case StepKind::RecordAcknowledgers: {
         const Status stored = durability().storeMasterChange(m_uid, m_result.plan);
-        return {stored, stored.ok() ? QStringLiteral("recorded") : stored.error().message};
+        return {stored, stored.ok() ? QStringLiteral("recorded") : QString(stored.error().message)};
     }
     case StepKind::HoldTraffic: return m_delegate.holdTraffic(step);
     case StepKind::ReleaseTraffic: return m_delegate.releaseTraffic(step.target);

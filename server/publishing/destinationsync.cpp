@@ -198,7 +198,7 @@ Status DestinationSync::deliverDue(Destination &destination, const std::shared_p
             m_attempts.clear(); // it may come back empty
             return done;
         }
-        noteAttempt(entry, done.ok() ? m_attempts.value(entry.name).trouble : done.error().message);
+        noteAttempt(entry, done.ok() ? m_attempts.value(entry.name).trouble : QString(done.error().message));
         if (done.ok())
             delivered << entry;
     }
@@ -208,7 +208,7 @@ Status DestinationSync::deliverDue(Destination &destination, const std::shared_p
             break;
         const bool isInService = !entry.isHeld && !entry.isWithdrawn && !entry.onlyRestores;
         const Status checked = isInService ? destination.checkTraffic(entry) : Done{};
-        noteAttempt(entry, checked.ok() ? QString() : checked.error().message);
+        noteAttempt(entry, checked.ok() ? Phrase() : checked.error().message);
         if (isInService)
             noteDrained(destination, entry);
     }
@@ -257,7 +257,7 @@ Status DestinationSync::followBranches(Destination &destination)
 void DestinationSync::report(const WantedMasters &wanted, const Status &reached)
 {
     const QString before = m_state.get()->trouble;
-    DestinationState state{m_spec.name, 0, reached.ok() ? QString() : reached.error().message};
+    DestinationState state{m_spec.name, 0, reached.ok() ? Phrase() : reached.error().message};
     for (const PublishedMaster &entry : wanted.entries) {
         const QString trouble = m_attempts.value(entry.name).trouble;
         state.pending += !wasTried(wanted, entry) || !trouble.isEmpty();

@@ -113,7 +113,7 @@ Status Recoverer::cutOff(const InstanceKey &master) const
             const auto ended = endClientSessions(*link, server->instance.version, Unacknowledged::Ended);
             if (ended.ok() && ended->remaining.isEmpty())
                 return Done{};
-            inTheWay = ended.ok() ? nameSessions(ended->remaining) : ended.error().message;
+            inTheWay = ended.ok() ? nameSessions(ended->remaining) : QString(ended.error().message);
         }
         std::this_thread::sleep_for(20ms);
     }

@@ -169,13 +169,13 @@ GateVerdict FailureMonitor::gateOf(const Finding &finding, const Known &known, M
     context.inProgress = m_busy.contains(scope);
     const GateVerdict verdict = admit(finding, context, *m_policy.get(), now);
     if (finding.code == AnalysisCode::TwoWriteableMasters && !finding.onlyTold && demoted.wasClosed) {
-        const Phrases why = say("opened-again", {finding.key().toString()});
-        return {Gate::NotActionable, toText(why), verdict.remedy, Duration::zero(), why, verdict.remedySaid};
+        const Phrase why = Phrase(u"opened-again", {finding.key().toString()});
+        return {Gate::NotActionable, why, verdict.remedy};
     }
     // This process has just demoted it. The downtime that says so is not in the fleet yet, so there may be a finding for a moment.
     if (!context.inProgress && !finding.facts.lastCheckValid && demoted.isReplaced) {
-        const Phrases why = say("make-read-only", {finding.key().toString()});
-        return {Gate::Downtimed, toText(why), {}, Duration::zero(), why, {}};
+        const Phrase why = Phrase(u"make-read-only", {finding.key().toString()});
+        return {Gate::Downtimed, why, {}};
     }
     const auto refusal = m_refused.constFind(scope);
     return refusal != m_refused.cend() && verdict.open() && now < refusal->until ? refusal->verdict : verdict;
@@ -386,10 +386,8 @@ void FailureMonitor::explainWriting(Finding &finding) const
     if (inTheWay.isEmpty())
         return;
     Evidence &evidence = finding.evidence;
-    evidence.whySaid = say("in-the-way", {finding.key().toString(), inTheWay});
-    evidence.remedySaid = say("clear-the-way");
-    evidence.why = toText(evidence.whySaid);
-    evidence.remedy = toText(evidence.remedySaid);
+    evidence.why = Phrase(u"in-the-way", {finding.key().toString(), inTheWay});
+    evidence.remedy = Phrase(u"clear-the-way");
 }
 
 /// A replaced master is a cluster of its own. A request for its successor's cluster must show all the same that it takes writes.

@@ -253,7 +253,7 @@ Status HookRunner::run(const QString &list, const HookFacts &facts, bool failing
             *settings, list, {substitutePlaceholders(hook, facts), hookEnvironment(facts), {}, left, lastOutput}, note);
         if (!done.ok() && failing) {
             Error error = done.error().within(list);
-            error.message += QStringLiteral(" (hook %1)").arg(number);
+            error.message = error.message + QStringLiteral(" (hook %1)").arg(number);
             if (number == 1 && error.code == ErrorCode::Refused)
                 error.reason = {kFirstHookRefused.toString(), {list}};
             return error;

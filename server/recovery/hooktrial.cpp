@@ -57,21 +57,20 @@ bool isPlain(const QString &word)
     return plain.match(word).hasMatch();
 }
 
-QString programTrouble(const QString &statement)
+Phrase programTrouble(const QString &statement)
 {
     static const QRegularExpression firstWord(QStringLiteral("^\\s*([^\\s;|&<>()]+)"));
     const QString word = firstWord.match(statement).captured(1);
     if (!isPlain(word) || isShellWord(word))
         return {};
     if (!word.contains(u'/'))
-        return QStandardPaths::findExecutable(word).isEmpty() ? QStringLiteral("%1 is not found in PATH").arg(word)
-                                                              : QString();
+        return QStandardPaths::findExecutable(word).isEmpty() ? Phrase(u"%1 is not found in PATH").arg(word) : Phrase();
     const QFileInfo file(word);
     if (!file.exists())
-        return QStringLiteral("there is no %1").arg(word);
+        return Phrase(u"there is no %1").arg(word);
     return file.isFile() && ::access(word.toUtf8().constData(), X_OK) == 0
-        ? QString()
-        : QStringLiteral("%1 may not be executed by the user that Baton runs as").arg(word);
+        ? Phrase()
+        : Phrase(u"%1 may not be executed by the user that Baton runs as").arg(word);
 }
 
 /// The files to which output is redirected by an absolute path.
@@ -94,33 +93,33 @@ bool canBeWritten(const QString &file)
     return ::access(info.path().toUtf8().constData(), W_OK | X_OK) == 0;
 }
 
-QString troubleOf(const QString &command)
+Phrase troubleOf(const QString &command)
 {
     if (command.trimmed().endsWith(u'&') || command.contains(QStringLiteral("||")))
         return {}; // runs in the background, or handles its own failure
     if (command.contains(QStringLiteral("<<")) || command.contains(QStringLiteral("()")))
         return {}; // the last line may be text, or call a function of the command's own
     const QString statement = lastStatement(command);
-    if (const QString trouble = programTrouble(statement); !trouble.isEmpty())
+    if (const Phrase trouble = programTrouble(statement); !trouble.isEmpty())
         return trouble;
     for (const QString &file : outputFiles(statement)) {
         if (!canBeWritten(file))
-            return QStringLiteral("the user that Baton runs as may not write %1").arg(file);
+            return Phrase(u"the user that Baton runs as may not write %1").arg(file);
     }
     return {};
 }
 
 } // namespace
 
-QStringList troublesBeforeFailover(const HookSettings &settings)
+Phrases troublesBeforeFailover(const HookSettings &settings)
 {
     const QString list = QStringLiteral("PreFailoverProcesses");
-    QStringList troubles;
+    Phrases troubles;
     int number = 0;
     for (const QString &command : settings.lists.value(list)) {
         ++number;
-        if (const QString trouble = troubleOf(command); !trouble.isEmpty())
-            troubles << QStringLiteral("%1 would fail: %2 (hook %3)").arg(list, trouble, QString::number(number));
+        if (const Phrase trouble = troubleOf(command); !trouble.isEmpty())
+            troubles << Phrase(u"%1 would fail: %2 (hook %3)").arg(list, trouble, QString::number(number));
     }
     return troubles;
 }

@@ -8,7 +8,7 @@ namespace baton {
 
 /// Why commands that can stop a failover (PreFailoverProcesses) would fail on this machine, as far as that shows without running
 /// them: the program cannot be started, or a file for the output cannot be written. What only the shell can work out is not judged.
-QStringList troublesBeforeFailover(const HookSettings &settings);
+Phrases troublesBeforeFailover(const HookSettings &settings);
 
 /// In a trial of a rebuild hook: the real servers to check, as `host:port`, separated by spaces.
 inline constexpr QStringView kTrialServers = u"BATON_TRIAL_SERVERS";

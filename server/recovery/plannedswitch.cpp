@@ -174,7 +174,7 @@ Status PlannedSwitch::objectionTo(const Step &step)
     if (!hooks || !wait || step.id != hooks->id)
         return Done{};
     Status free = runAgain(*wait);
-    if (!free.ok() && free.error().reason.code == u"blocked-by-session" && mayKillAfterHooks(m_plan)
+    if (!free.ok() && free.error().reason.code() == u"blocked-by-session" && mayKillAfterHooks(m_plan)
         && endSessionsInTheWay())
         free = runAgain(*wait);
     BATON_CHECK(free);

@@ -93,7 +93,7 @@ void recordTest(const RecoveryParts &parts, const Plan &plan, StepRecord record,
     const InstanceKey &replica = record.step.target;
     record.state = restarted.ok() ? StepState::Undone : StepState::Failed;
     record.ended = parts.clock.wall();
-    record.outcome = restarted.ok() ? QStringLiteral("restarted") : restarted.error().message;
+    record.outcome = restarted.ok() ? QStringLiteral("restarted") : QString(restarted.error().message);
     const auto tell = restarted.ok() ? logInfo : logWarning;
     tell(QStringLiteral("IO thread test on %1 for %2: %3")
              .arg(replica.toString(), plan.oldMaster.toString(), record.outcome));

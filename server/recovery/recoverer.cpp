@@ -257,7 +257,7 @@ RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &tree, 
         FailoverTerms closed;
         closed.isMeantSo = true;
         const Result<Plan> refused = planner->plan(*judged, finding.key(), settings->policy, PlanPhase::Whole, closed);
-        return {false, false, {Gate::NoCandidate, refused.ok() ? QString() : refused.error().message, {}}};
+        return {false, false, {Gate::NoCandidate, refused.ok() ? Phrase() : refused.error().message, {}}};
     }
     const ClusterPtr cluster = failed ? askedSince(*failed, judged) : judged;
     // These replicas were not asked yet whether they reach the failed server. An operator's order does not depend on it.
@@ -340,7 +340,7 @@ RecoveryEnd Recoverer::recoverAsForecast(const FindingView &view, Forecast &know
     settle(recovery, execution, finding, known.hooks);
     return {true,
             execution.successful,
-            {execution.reason.code == kReplicaReturned ? Gate::EvidenceLacking : Gate::Open,
+            {execution.reason.code() == kReplicaReturned ? Gate::EvidenceLacking : Gate::Open,
              execution.errors.join(u"; "),
              {}},
             execution.plan.successor,
@@ -449,7 +449,7 @@ static QString achievementOf(const Recovery &recovery, const Execution &executio
 {
     const Planner *planner = plannerOf(execution.plan.kind);
     return planner && !planner->replacesMaster
-        ? execution.plan.summary
+        ? QString(execution.plan.summary)
         : QStringLiteral("%1 took over from %2").arg(recovery.successor.toString(), recovery.oldMaster.toString());
 }
 
@@ -516,7 +516,7 @@ void Recoverer::storeEnd(const Recovery &recovery, const Execution &execution) c
     const bool promoted = !planner || planner->replacesMaster;
     entry.message = !execution.successful ? recovery.errors.join(u"; ")
         : promoted                        ? QStringLiteral("promoted %1").arg(recovery.successor.toString())
-                                          : execution.plan.summary;
+                                          : QString(execution.plan.summary);
     if (execution.successful && !recovery.errors.isEmpty())
         entry.message += QStringLiteral("; partly done: %1").arg(recovery.errors.join(u"; "));
     if (const Status noted = m_parts.audit.add(entry); !noted.ok())

@@ -191,7 +191,7 @@ void WriteBehind::tell(Metrics &metrics, const Status &status, int rows, SteadyT
     const Duration wait = elapsed(oldest, begun);
     const Duration write = elapsed(begun, std::chrono::steady_clock::now());
     const Wall at = std::chrono::time_point_cast<Duration>(std::chrono::system_clock::now());
-    metrics.backend.add({at, wait, write, status.ok() ? QString() : status.error().message});
+    metrics.backend.add({at, wait, write, status.ok() ? Phrase() : status.error().message});
     if (!status.ok())
         return;
     metrics.flushes.add({at, rows, wait, write});
@@ -207,7 +207,7 @@ void WriteBehind::report(const Status &status, size_t rows)
         const std::lock_guard lock(m_mutex);
         changed = m_state.available != status.ok();
         m_state.available = status.ok();
-        m_state.lastError = status.ok() ? QString() : status.error().message;
+        m_state.lastError = status.ok() ? Phrase() : status.error().message;
         m_state.pending = size_t(m_pending.size());
         m_state.written += status.ok() ? rows : 0;
         m_state.transactions += status.ok() ? 1 : 0;

@@ -268,7 +268,7 @@ Status ChangeDelegate::withHookOutput(const Status &result) const
     if (result.ok() || m_failedHookOutput.isEmpty() || m_plan.order.orderer != Orderer::Person)
         return result;
     Error error = result.error();
-    error.message += u"\nThe hook's output:\n"_s + m_failedHookOutput;
+    error.message = error.message + u"\nThe hook's output:\n"_s + m_failedHookOutput;
     return error;
 }
 

@@ -70,9 +70,8 @@ Error nothingDone(const Error &error)
 Error withClaim(const ChangeParts &parts, const ChangeOrder &order, const Error &refusal)
 {
     const Status free = parts.serverClaims.checkUnclaimed({order.server, order.destination}, order.claimHolder);
-    return free.ok()
-        ? refusal
-        : Error{refusal.code, refusal.message + QStringLiteral(". ") + free.error().message, 0, refusal.reason};
+    return free.ok() ? refusal
+                     : Error{refusal.code, refusal.message.then(free.error().message, u". "), 0, refusal.reason};
 }
 
 constexpr Duration kWaitForRepairs = 20s;
@@ -92,7 +91,7 @@ bool outwaitsRepairs(const ChangeParts &parts, const ChangeOrder &order, const Q
 Error failureOf(const Execution &execution, bool isRolledBack)
 {
     const Error error{ErrorCode::Conflict, failureText(execution.errors, isRolledBack), 0, execution.reason};
-    return error.reason.code.isEmpty()
+    return error.reason.code().isEmpty()
         ? error.because(isRolledBack ? QStringView(u"rolled-back") : u"failed", execution.errors)
         : error;
 }
@@ -114,17 +113,16 @@ ChangeEnd endOf(const RequestedChange &change)
 }
 
 /// Which sessions would be in the way of a switch now, and which accounts could write to the old master after it.
-QStringList warningsOfMaster(ServerJobs &jobs, const InstanceKey &master, bool isForced, bool movesEvents)
+Phrases warningsOfMaster(ServerJobs &jobs, const InstanceKey &master, bool isForced, bool movesEvents)
 {
     constexpr Duration kLook = 2s;
-    const auto warnings = jobs.with<QStringList>(master, kLook, [=](ServerJob &job) -> Result<QStringList> {
+    const auto warnings = jobs.with<Phrases>(master, kLook, [=](ServerJob &job) -> Result<Phrases> {
         BATON_CHECK(job.look());
         const ServerVersion &version = job.instance.version;
         BATON_TRY(writers, writersInTheWay(job.link, version));
-        QStringList texts;
+        Phrases texts;
         for (const QString &writer : std::as_const(writers.texts))
-            texts << (isForced ? QStringLiteral("will be disconnected: %1") : QStringLiteral("in the way now: %1"))
-                         .arg(writer);
+            texts << (isForced ? Phrase(u"will be disconnected: %1") : Phrase(u"in the way now: %1")).arg(writer);
         for (const QString &account : accountsIgnoringReadOnly(job.link, version).valueOr({}))
             texts << warnOfAccount(account, job.instance);
         QStringList events;
@@ -223,8 +221,8 @@ Result<Plan> TopologyChanges::planNow(ServerJobs &jobs, const ChangeOrder &order
             && (order.orderer == Orderer::Person ? order.command == u"set-writeable" : !plan->stages.isEmpty()))
             concerned << possibleMasters(fleet, order.server);
         // It may respond again: MySQL blocks probes for up to a second while it switches semi-sync off.
-        if (!plan.ok() && plan.error().reason.code == u"unreachable" && order.orderer == Orderer::Person)
-            concerned << InstanceKey::parse(plan.error().reason.args.value(0)).valueOr({});
+        if (!plan.ok() && plan.error().reason.code() == u"unreachable" && order.orderer == Orderer::Person)
+            concerned << InstanceKey::parse(plan.error().reason.args().value(0)).valueOr({});
         concerned.removeIf([&](const InstanceKey &key) { return asked.contains(key) || !fleet.find(key); });
         if (concerned.isEmpty())
             return plan;
@@ -389,15 +387,15 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
                 ErrorCode::InvalidArgument,
                 QStringLiteral("\"%1\" is no plan's hash: take the whole one that the plan shows").arg(confirmed), 0}};
         if (!confirmed.isEmpty() && !hasHash(*plan, confirmed))
-            return {Error{ErrorCode::Conflict,
-                          QStringLiteral("the topology has changed since the plan was made. Now it would be: %1")
-                              .arg(plan->summary),
-                          0},
-                    *plan, true};
+            return {
+                Error{
+                    ErrorCode::Conflict,
+                    Phrase(u"the topology has changed since the plan was made. Now it would be: %1").arg(plan->summary),
+                    0},
+                *plan, true};
         if (settings->policy.noop)
             return {Error{ErrorCode::Conflict,
-                          QStringLiteral("Baton runs with --noop and changes nothing. It would: %1").arg(plan->summary),
-                          0}};
+                          Phrase(u"Baton runs with --noop and changes nothing. It would: %1").arg(plan->summary), 0}};
         if (plan->stages.isEmpty()) // nothing is left to do
             return {Done{}, *plan};
         // Without an account, every attempt of a repair would fail and fill the audit, and a clone would delete the data in vain.
@@ -469,7 +467,7 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     end.offEvents = execution.offEvents;
     end.remarks = execution.remarks + QStringList{execution.offEvents, delegate.savingResult()};
     for (const QString &warning : plan.warnings) {
-        if (plan.warningReasons.value(warning).code == u"not-fenced-writer")
+        if (plan.warningReasons.value(warning).code() == u"not-fenced-writer")
             end.remarks << warning;
     }
     // These do what Baton would refuse by itself.
@@ -478,7 +476,7 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     end.remarks.removeAll(QString());
     for (QString &remark : end.remarks) { // the API and the audit show the summary
         remark += remark.endsWith(u'.') ? QString() : QStringLiteral(".");
-        end.plan.summary += u' ' + remark;
+        end.plan.summary = end.plan.summary + u' ' + remark;
     }
     for (const Move &move : plan.moves) {
         if (execution.successful && !execution.left.contains(move.server) && !end.moved.contains(move.server))
@@ -564,8 +562,8 @@ void TopologyChanges::close(const QString &uid, const TakeoverEnd &end)
 void TopologyChanges::record(const ChangeEnd &end)
 {
     const Plan &plan = end.plan;
-    const QString problems = end.status.ok() ? end.errors.join(u"; ") : end.status.error().message;
-    const QString text = problems.isEmpty() ? plan.summary
+    const QString problems = end.status.ok() ? end.errors.join(u"; ") : QString(end.status.error().message);
+    const QString text = problems.isEmpty() ? QString(plan.summary)
         : end.status.ok() || end.recovery.successful
         ? QStringLiteral("partly done: %1 But: %2").arg(plan.summary, problems)
         : QStringLiteral("not done: %1 %2").arg(plan.summary, problems);

@@ -76,7 +76,7 @@ Result<DrainStatus> DrainBook::plan(Drain ordered) const
     const BatonHosts baton = m_parts.batonHosts();
     const auto rules = m_parts.rules();
     if (!baton.allKnowDrains)
-        return cannotPlan(u"drain-old-node", toText(Wording{u"drain-old-node"}));
+        return cannotPlan(u"drain-old-node", toSentence(Phrase{u"drain-old-node"}));
     BATON_TRY(selection, resolveSelection(ordered.selection, *fleet, baton));
     ordered.selection = selection;
     ordered.began = std::chrono::floor<std::chrono::milliseconds>(m_parts.clock.wall());
@@ -89,8 +89,8 @@ void DrainBook::addWarningsOfServers(DrainedCluster &cluster) const
     if (cluster.changes.size() != 1)
         return;
     const Result<Plan> plan = m_parts.previewChange(cluster.changes.first());
-    for (const QString &warning : plan ? plan->warnings : QStringList()) {
-        const QString code = plan->warningReasons.value(warning).code;
+    for (const QString &warning : plan ? plan->warnings : Phrases()) {
+        const QString code = plan->warningReasons.value(warning).code();
         if (code == u"no-replication-account")
             cluster.why = {u"remedy", {warning}};
         else if (code == u"old-master-in-use" || code == u"sessions-will-not-drain")
@@ -108,7 +108,7 @@ Result<QJsonObject> DrainBook::preview(const Drain &ordered)
     BATON_TRY(plans, PlanTable(m_parts.database).openPlans());
     for (DrainedCluster &cluster : planned.clusters) {
         const ClusterPtr tree = m_parts.fleet()->clusters.value(cluster.name);
-        if (tree && cluster.why.code.isEmpty())
+        if (tree && cluster.why.code().isEmpty())
             cluster.why = rebuildInTheWay(cluster, *tree, plans);
         addWarningsOfServers(cluster);
     }

@@ -39,9 +39,8 @@ Status stillDead(ServerJobs &jobs, const InstanceKey &master)
 {
     constexpr Duration kLook = 500ms;
     const Status answers = jobs.with<Done>(master, kLook, [](ServerJob &job) { return job.look(); });
-    return answers.ok()
-        ? Status(Error{ErrorCode::Conflict, QStringLiteral("%1 responds again").arg(master.toString()), 0})
-        : Status(Done{});
+    return answers.ok() ? Status(Error{ErrorCode::Conflict, Phrase(u"%1 responds again").arg(master.toString()), 0})
+                        : Status(Done{});
 }
 
 PlanRecords recordsOf(const ChangeParts &parts)

@@ -11,8 +11,8 @@ namespace baton {
 using namespace Qt::StringLiterals;
 
 /// Why the server of this Attach step will have no working account, or nothing. A clone replaces its account with the donor's.
-static QString missingAccount(ServerJobs &jobs, const Step &attach, const InstanceKey &donor,
-                              const FleetSnapshot &fleet, const Policy &policy)
+static Phrase missingAccount(ServerJobs &jobs, const Step &attach, const InstanceKey &donor, const FleetSnapshot &fleet,
+                             const Policy &policy)
 {
     const ServerPtr holder = fleet.find(donor.isValid() ? donor : attach.target);
     if (!holder || holder->instance.replication.hasCredentials)
@@ -27,16 +27,16 @@ static QString missingAccount(ServerJobs &jobs, const Step &attach, const Instan
            "ReplicationCredentialsConfigFile or ReplicationCredentialsQuery, and reload"_s.arg(donor.toString());
 }
 
-QStringList missingAccounts(ServerJobs &jobs, const Plan &plan, const FleetSnapshot &fleet, const Policy &policy)
+Phrases missingAccounts(ServerJobs &jobs, const Plan &plan, const FleetSnapshot &fleet, const Policy &policy)
 {
     const InstanceKey donor = cloneDonorOf(plan);
-    QStringList texts;
+    Phrases texts;
     for (const Stage &stage : plan.stages) {
         for (const Step &step : stage.steps) {
             if (step.kind != StepKind::Attach)
                 continue;
-            if (const QString why = missingAccount(jobs, step, donor, fleet, policy); !why.isEmpty())
-                texts << QStringLiteral("%1 will not be able to replicate: %2").arg(step.target.toString(), why);
+            if (const Phrase why = missingAccount(jobs, step, donor, fleet, policy); !why.isEmpty())
+                texts << Phrase(u"%1 will not be able to replicate: %2").arg(step.target.toString(), why);
         }
     }
     return texts;

@@ -9,6 +9,6 @@
 namespace baton {
 
 /// For each server that the plan attaches and for which no working replication account can be found: why, and the remedy.
-QStringList missingAccounts(ServerJobs &jobs, const Plan &plan, const FleetSnapshot &fleet, const Policy &policy);
+Phrases missingAccounts(ServerJobs &jobs, const Plan &plan, const FleetSnapshot &fleet, const Policy &policy);
 
 } // namespace baton

@@ -4,6 +4,7 @@
 
 #include "server/background/housekeeping/factrecording.h"
 #include "server/config/accountresolver.h"
+#include "server/core/log.h"
 
 namespace baton {
 
@@ -88,6 +89,17 @@ static TaskRun reportingFromMemory(Services &services, const std::function<Unrec
     };
 }
 
+static void recordAssessments(Services &services, bool leads)
+{
+    if (!leads || services.settings.now().policy.noop)
+        return services.assessmentRecorder.pause();
+    const Status recorded =
+        services.assessmentRecorder.record({services.monitor.findings({}), services.readiness.all(),
+                                            services.checkups.results(), services.failoverTrials.found()});
+    if (!recorded.ok())
+        logWarning(u"The assessments cannot be stored for commands: %1"_s.arg(recorded.error().message));
+}
+
 static TaskRun checkingClusters(Services &services)
 {
     const TaskRun assess = asRoutine(services.watch, services.clock, [&services](bool) {
@@ -98,6 +110,7 @@ static TaskRun checkingClusters(Services &services)
         services.checkups.tick(*services.watch.fleet(), leads || hasRaft);
         services.readiness.tick(leads);
         assess(leads);
+        recordAssessments(services, leads);
     };
 }
 

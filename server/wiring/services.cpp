@@ -138,9 +138,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , changePublisher(store, events, discovers)
     , analyses(database, store, clock, settings.of(analyses, analysesKept))
     , retention(database, clock, settings.of(retention, retentionRules))
-    , reasons(
-          database, clock, !settings.now().policy.noop, [this] { return monitor.findings({}); },
-          [this](const FindingView &view) { return monitor.isCausedByPlan(view, clock.now()); })
+    , reasons([this] { return monitor.findings({}); },
+              [this](const FindingView &view) { return monitor.isCausedByPlan(view, clock.now()); })
     , failoverTrials(
           clock, [this](const InstanceKey &key) { return routineLink(key); }, settings.of(failoverTrials, hookSettings),
           [this](const InstanceKey &key, bool ServerPast::*fact, bool value) { watch.noteStart(key, fact, value); })
@@ -157,6 +156,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                  }},
                 failoverTrials, settings.of(readiness, &Settings::policy), events, metrics)
     , assessments(database, clock, settings.of(assessments, &Settings::policy), events)
+    , assessmentRecorder(database, clock)
     , customQueries(
           clock, settings.of(customQueries, customQueryOptions, tlsRequirements),
           [this](const InstanceKey &key, const CustomQueryResults &results) { watch.noteQueryResults(key, results); })

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/agents/agentservice.h"
+#include "server/background/checks/assessmentrecorder.h"
 #include "server/background/checks/checkups.h"
 #include "server/background/checks/reasonkeeper.h"
 #include "server/background/checks/silentreplicalog.h"
@@ -133,6 +134,7 @@ struct Services final : public ConfigurationReload {
     Checkups checkups;
     ReadinessKeeper readiness;
     AssessmentKeeper assessments;
+    AssessmentRecorder assessmentRecorder;
     CustomQueryRunner customQueries;
     MaintenanceJobs maintenanceJobs;
     PseudoGtidWriter pseudoGtids;

@@ -133,7 +133,7 @@ class States(Photographed):
         self.confirm()
 
         self.sb.fault("n1", "start")
-        self.see_card("n1", "needs a rebuild")
+        self.see_card("n1", "errant transactions")
         self.see("headline", "cannot rejoin", "1 transaction")
         self.screenshots("errant")
 

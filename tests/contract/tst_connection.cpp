@@ -227,7 +227,7 @@ void TstConnectionContract::whatIsWrongIsSaidWithItsRemedy()
         BackendAddress address = backend.address();
         change(address);
         const auto opened = Database::connect(address, mayCreate);
-        return opened.ok() ? QString() : opened.error().message;
+        return opened.ok() ? QString() : QString(opened.error().message);
     };
     const QString refused = error([](BackendAddress &a) { a.port = 1; });
     QVERIFY2(refused.contains(u"127.0.0.1:1/") && refused.contains(u"MySQLOrchestratorPort"), qPrintable(refused));

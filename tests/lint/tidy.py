@@ -49,6 +49,13 @@ def _fingerprint(path: str, command: list[str], version: str, root: pathlib.Path
     return digest.hexdigest()
 
 
+def _is_only_about_phrase(output: str) -> bool:
+    """A Phrase is meant to become its QString, and to hide the methods that change one. These two checks cannot leave out one type."""
+    errors = re.findall(r"error: (.*)", output)
+    meant = re.compile(r"slicing object from type 'Phrase' to 'QString'|'baton::Phrase::\S+' shadows method .* in class 'QString'")
+    return bool(errors) and all(meant.match(error) for error in errors)
+
+
 def _check(program: str, paths: list[str], command: list[str], root: pathlib.Path) -> list[Problem]:
     """Checks the files in one translation unit, because most of the time goes into Qt's headers."""
     print(f"clang-tidy {' '.join(paths)}", flush=True)
@@ -61,8 +68,9 @@ def _check(program: str, paths: list[str], command: list[str], root: pathlib.Pat
             unit = pathlib.Path(stubs, "UnifiedSource.cpp")  # under any other name, the analyzer skips included sources
             unit.write_text("".join(f'#include "{root / path}" // NOLINT\n' for path in paths), encoding="utf-8")
             target = str(unit)
-        return run_checker([program, "--quiet", f"--config-file={CONFIGURATION}", f"--header-filter=/({'|'.join(paths)})$", target,
-                            "--", f"-I{stubs}", f"--gcc-install-dir={_gcc_directory()}", *command[1:]], paths[0], root)
+        problems = run_checker([program, "--quiet", f"--config-file={CONFIGURATION}", f"--header-filter=/({'|'.join(paths)})$", target,
+                                "--", f"-I{stubs}", f"--gcc-install-dir={_gcc_directory()}", *command[1:]], paths[0], root)
+    return [problem for problem in problems if not _is_only_about_phrase(str(problem))]
 
 
 def _unity_files(root: pathlib.Path) -> dict[str, str]:

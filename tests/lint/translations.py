@@ -16,10 +16,11 @@ PLACE = re.compile(r"%(?:\d|n)")
 
 SERVICE = "translations/service.tsv"
 VERDICTS = "translations/verdicts.tsv"
-WORDINGS = "model/assessment/wording.cpp"
+WORDINGS = "model/base/phrasetable.cpp"
 WORDING = re.compile(r'\{u"([\w-]+)", u((?:".*?"\s*)+)\},')
 LITERAL = re.compile(r'QStringLiteral\(\s*((?:"(?:[^"\\]|\\.)*"\s*)+)\)')
-VIEW = re.compile(r'(?<=[\s({])((?:u"(?:[^\n"\\]|\\.)*"\s*)+)')
+PHRASE = re.compile(r'\bPhrase\(\s*u((?:"(?:[^"\\]|\\.)*"\s*u?)+)\)')
+VIEW = re.compile(r'(?<=[\s({])(?<!Phrase\()(u(?:u?"(?:[^\n"\\]|\\.)*"\s*)+)')
 # The names of stages appear only in logs; the console shows steps.
 STAGE = re.compile(r"(?:stage\(|only\(change,)\s*$")
 # Arguments of the semi-sync step, not texts.
@@ -31,23 +32,27 @@ def sentences(text: str, form: re.Pattern[str] = LITERAL) -> list[str]:
     """The texts in a planner's source, as they stand in the table."""
     found = []
     for literal in form.finditer(text):
-        said = "".join(ast.literal_eval(part) for part in re.findall(r'"(?:[^"\\]|\\.)*"', literal[1])).strip(" ;,")
+        said = "".join(ast.literal_eval(part) for part in re.findall(r'"(?:[^"\\]|\\.)*"', literal[1]))
+        said = said if form is PHRASE else said.strip(" ;,")
         if " " in said and WORD.search(said) and said not in SWITCHES and not STAGE.search(text[max(0, literal.start() - 40):literal.start()]):
             found.append(said)
     return found
 
 
 def service_words(sources: list[Source]) -> list[Problem]:
-    """service.tsv has every text of the planners and of the analysis in every language, and none that the service lacks."""
+    """service.tsv has every Phrase and every text of the planners and the analysis in every language, and none that the service lacks."""
     planners = [source for source in sources if source.path.startswith(("model/planning/", "model/gtid/transactions.", "model/doctor/"))
                 and source.suffix == ".cpp" and source.name not in ("planjson.cpp", "changetext.cpp", "recovery.cpp")]
     wanted = {said for source in planners for said in sentences(source.text)}
     wanted |= {said for source in sources if source.path == "model/analysis/codes.cpp"
                for said in sentences(source.text) + sentences(source.text, VIEW)}
+    service = [source for source in sources if source.path.startswith(("model/", "server/"))]
+    wanted |= {said for source in service for said in sentences(source.text, PHRASE)}
     table = next((source.lines for source in sources if source.path == SERVICE), ["\t".join(("en", *LANGUAGES))])
     rows = [line.split("\t") for line in table]
-    said = "\n".join("\n".join(sentences(source.text) + sentences(source.text, VIEW))
-                     for source in sources if source.path.startswith(("model/", "server/")))
+    # Outside model/, only a Phrase keeps its arguments, so only fixed texts can be translated.
+    known = wanted | {said for source in service for said in sentences(source.text) + sentences(source.text, VIEW)
+                      if source.path.startswith("model/") or not PLACE.search(said)}
     found = [Problem(SERVICE, 0, f"lacks '{one}'") for one in sorted(wanted - {row[0] for row in rows})]
     if rows[0] != ["en", *LANGUAGES]:
         found.append(Problem(SERVICE, 1, "does not begin with its languages"))
@@ -55,21 +60,20 @@ def service_words(sources: list[Source]) -> list[Problem]:
         places = {tuple(sorted(set(PLACE.findall(cell)))) for cell in row}
         if len(row) != len(rows[0]) or not all(row) or len(places) != 1:
             found.append(Problem(SERVICE, number, "is not the same in every language"))
-        elif row[0] not in said:
+        elif WORD.search(row[0]) and row[0].strip(" ;,") not in known and row[0] not in known:
             found.append(Problem(SERVICE, number, f"nobody says '{row[0]}'"))
     return found
 
 
 def verdict_words(sources: list[Source]) -> list[Problem]:
-    """Each row of wording.cpp is translated: by its code in verdicts.tsv, or, as a part of other sentences, in service.tsv."""
+    """Each row of phrasetable.cpp is translated by its code in verdicts.tsv."""
     by_path = {source.path: source for source in sources}
     texts = {code: "".join(re.findall(r'"(.*?)"', text)) for code, text in WORDING.findall(by_path[WORDINGS].text)}
     rows = {cells[0]: cells[1:] for cells in (line.split("\t") for line in by_path[VERDICTS].lines[1:])}
-    clauses = {line.split("\t")[0] for line in by_path[SERVICE].lines}
     found = [Problem(VERDICTS, 0, f"nobody says '{code}'") for code in rows if code not in texts]
     for code, text in texts.items():
         places = [set(PLACE.findall(cell)) for cell in rows.get(code, [])]
-        if places != [set(PLACE.findall(text))] * len(LANGUAGES) and (places or text not in clauses):
+        if len(places) != len(LANGUAGES) or not all(one >= set(PLACE.findall(text)) for one in places):
             found.append(Problem(VERDICTS, 0, f"lacks '{code}' with its placeholders in every language"))
     return found
 

@@ -36,8 +36,8 @@ BatonCase {
     function problem(severity, server, text, more) {
         return Object.assign({ code: "any", args: [], severity: severity, servers: [server], text: text, consequences: [], commands: [] }, more)
     }
-    function assess(server, problems, figures) {
-        Bench.tell("assessment-changed", { assessment: { cluster: Session.clusterOf(server), problems: problems, figures: figures ?? {} } })
+    function assess(server, problems, figures, advice) {
+        Bench.tell("assessment-changed", { assessment: { cluster: Session.clusterOf(server), problems: problems, figures: figures ?? {}, advice: advice ?? 0 } })
     }
     function findingOf(name, code, sentence, codes) {
         return { analysis: { AnalyzedInstanceKey: keyOf(name), Analysis: code, Description: sentence }, codes: codes ?? code,

@@ -4,7 +4,6 @@
 
 #include "app/demo/demofeed.h"
 #include "app/demo/demomessages.h"
-#include "model/analysis/phrase.h"
 
 #include <QCoreApplication>
 #include <QJsonDocument>
@@ -177,11 +176,6 @@ void Bench::playMany(int clusters, int replicas)
     DemoMessages messages(3);
     messages.setTime(now, wall);
     playSnapshot(messages.snapshot(fleet, {}, {}));
-}
-
-QStringList Bench::phraseCodes() const
-{
-    return baton::phraseCodes();
 }
 
 void Bench::playNothing()

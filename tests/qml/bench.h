@@ -68,8 +68,6 @@ public:
     /// The texts of an SVG file; none if it is not well-formed.
     Q_INVOKABLE QStringList textsOfSvg(const QString &file) const;
     Q_INVOKABLE int pagesOfPdf(const QString &file) const;
-    /// The codes in which the service says why (model/analysis/phrase.h).
-    Q_INVOKABLE QStringList phraseCodes() const;
 
 private:
     void playSnapshot(const QByteArray &snapshot);

@@ -23,7 +23,7 @@ Item {
                 serve(master)
                 const rejoin = { name: "rejoin", server: other, options: { to: "db:1" }, line: "baton rejoin" }
                 assess(master, [problem("warning", replica, "It lags.")])
-                assess(other, [problem("failed", other, "It is down."), problem("failed", other, "It is blocked.", { commands: [rejoin] })])
+                assess(other, [problem("failed", other, "It is down."), problem("failed", other, "It is blocked.", { commands: [rejoin] })], {}, 1)
                 shows("verdictBanner", "billing · Failed\nIt is down.\nIt is blocked.")
                 shows("headline", "It lags.")
                 compare(Session.problemCount, 3)
@@ -83,7 +83,7 @@ Item {
                 serve(master)
                 Navigation.select("")
                 tellFinding("finding-opened", master, "DeadMaster", "It is dead.")
-                assess(master, [problem("failed", master, master + ": It is dead."), problem("failed", master, "It is paused.", { action: { text: "Resume." } })])
+                assess(master, [problem("failed", master, master + ": It is dead."), problem("failed", master, "It is paused.", { action: { text: "Resume." } })], {}, 1)
                 shows("headline", "db-03: It is dead.\nIt is paused.")
                 shows("nextStep", "Next: Resume.")
                 for (const text of ["It is dead.", "It is paused."])

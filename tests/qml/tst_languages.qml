@@ -144,18 +144,18 @@ Item {
                 compare(find("rail:clusters").text, "Clusters")
                 verify(find("topologyPage").summary().startsWith("8 servers"), find("topologyPage").summary())
             }
-            /// Every sentence that the service has a code for is told in every language; what has none stays as it is.
-            function test_phrases_data() { return ["en", "zh_CN", "zh_TW"].map(language => ({ tag: language })) }
-            function test_phrases(row) {
-                Languages.current = row.tag
-                for (const code of Bench.phraseCodes()) {
-                    const text = Phrases.text(code, ["<1>", "<2>", "<3>", "<4>"])
-                    verify(text !== undefined, code)
-                    compare(/[\u4e00-\u9fff]/.test(text), row.tag !== "en", code + ": " + text)
+            function test_messagesAreTranslatedByTheirCodes() {
+                const lagging = { code: "%1; %2", args: [{ code: "not-asked", args: ["db1 %2"] }, "it is delayed"] }
+                const blocked = { code: "failover-blocked", args: ["English"], text: "English.", textPhrase: { code: "failover-blocked", args: [lagging] } }
+                compare(Phrases.said(blocked), "English.")
+                compare(Phrases.sentence(lagging, "it is delayed"), "It is delayed.")
+                for (const language of ["zh_CN", "zh_TW"]) {
+                    Languages.current = language
+                    verify(/^Baton [^a-z]*db1 %2[^a-z。]*；[^a-z]+$/.test(Phrases.said(blocked)), Phrases.said(blocked))
+                    verify(/^wait [^a-z]+$/.test(Phrases.said({ code: "server-down", args: ["wait"], text: "wait does not respond." })))
+                    compare(Phrases.of({ code: "%1; %2", args: [lagging, { code: "of-next-year", args: [] }] }, "as it was"), "as it was")
+                    compare(Phrases.said("db1:3306 has no master"), "db1:3306 has no master") // an older service sends no code
                 }
-                compare(Phrases.of([], "as it was"), "as it was")
-                compare(Phrases.of([{ code: "not-asked", args: ["db1"] }, { code: "of next year", args: [] }], "as it was"), "as it was")
-                verify(Phrases.of([{ code: "not-asked", args: ["db1 %2"] }, { code: "no-test", args: [] }], "").includes("db1 %2"))
             }
             function test_menu() {
                 openDemo()

@@ -362,7 +362,7 @@ Item {
                 keyClick(Qt.Key_Return) // a second key press must not confirm a plan that was not read yet
                 compare(change.state, ChangeState.Changed)
                 verify(find("planNews") !== null)
-                compare(find("formerPlan").text, "Before: " + former)
+                compare(find("formerPlan").text, "Before: " + Phrases.said(former))
                 compare(find("confirmPlan").text, "Confirm the new plan")
                 keyClick(Qt.Key_Escape)
                 compare(change.state, ChangeState.Idle)

@@ -134,7 +134,7 @@ Item {
             function test_sentencesAreForPeople() {
                 compare(Findings.sentence("ErrantGTIDStructureWarning", "No problem found."), "A replica has errant transactions.")
                 compare(Findings.sentence("IncompleteReplicaStructureWarning", "No problem found. These lack some."), "A replica is missing transactions and will not receive them. These lack some.")
-                compare(Phrases.of([], "Recovery 1767261600000000000:" + "ab".repeat(32) + " blocks it."), "Recovery ababab… blocks it.")
+                compare(Phrases.said("Recovery 1767261600000000000:" + "ab".repeat(32) + " blocks it."), "Recovery ababab… blocks it.")
             }
         }
     }

@@ -56,7 +56,7 @@ Item {
                 const problems = [problem("not-ready", replica, "It commits alone."), problem("warning", master, "Rows will be lost.", { code: "transactions-lost" })]
                 preview(planOf(["drain"], { afterwards: { problems: problems }, danger: { code: "destroys", args: [], text: "It deletes data.", name: master } }))
                 compare(Changes.ofPlan(find("workbench").change).map(row => row.severity), ["critical", "critical", "critical"])
-                shows("worstConsequence", Phrases.verdict(problems[1]))
+                shows("worstConsequence", Phrases.said(problems[1]))
                 shows("afterwards", "Afterwards: It commits alone.")
             }
             function test_theNoticeOfAFailoverNamesItsLoss() {
@@ -82,7 +82,7 @@ Item {
                 const plan = planOf(["fence", "drain"])
                 carryOut(plan)
                 Bench.tell("plan-begun", { uid: "u", plan: plan })
-                Bench.tell("recovery-step", { step: stepOf(1, "fence", "failed", "Can't connect to server") })
+                Bench.tell("recovery-step", { step: Object.assign(stepOf(1, "fence", "failed", "Can't connect to server"), { unreachable: true }) })
                 Bench.tell("recovery-step", { step: stepOf(2, "drain", "failed", "Can't connect to server") })
                 shows("planStep:1", "Can't connect to server\nunreachable, as expected")
                 compare(find("planStep:1").ink, Theme.color.muted)

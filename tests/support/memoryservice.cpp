@@ -247,7 +247,7 @@ QString MemoryService::make(const QString &command, const QString &server, const
     if (!destination.isEmpty())
         order.destination = {destination, 3306};
     const ChangeEnd end = changes.carryOut(order);
-    return end.status.ok() ? end.errors.join(u"; ") : end.status.error().message;
+    return end.status.ok() ? end.errors.join(u"; ") : QString(end.status.error().message);
 }
 
 QString MemoryService::recover(const QString &failed)
@@ -255,7 +255,7 @@ QString MemoryService::recover(const QString &failed)
     const auto said =
         std::make_shared<std::promise<QString>>(); // the other thread may still hold it when this one goes on
     dispatcher.recoverNow({{failed, 3306}, {}}, [said](const Result<RecoveredByHand> &end) {
-        said->set_value(end.ok() ? QString() : end.error().message);
+        said->set_value(end.ok() ? QString() : QString(end.error().message));
     });
     return said->get_future().get();
 }

@@ -6,14 +6,14 @@
 namespace baton {
 
 /// Names a replica that may still need binary logs before `file`; empty when none does.
-static QString needsOlderThan(const Change &change, const Coordinates &file)
+static Phrase needsOlderThan(const Change &change, const Coordinates &file)
 {
     for (const ServerPtr &replica : change.fleet.replicasOf(change.server->key())) {
         const Coordinates &executed = replica->instance.replication.executed;
         if (executed.isEmpty() || executed < file || executed == file)
             return executed.isEmpty()
-                ? QStringLiteral("it is not known how far %1 has applied it").arg(replica->key().toString())
-                : QStringLiteral("%1 has applied it up to %2").arg(replica->key().toString(), executed.toString());
+                ? Phrase(u"it is not known how far %1 has applied it").arg(replica->key().toString())
+                : Phrase(u"%1 has applied it up to %2").arg(replica->key().toString(), executed.toString());
     }
     return {};
 }
@@ -65,19 +65,19 @@ Status purgeLogs(const Change &change)
     const Coordinates first{age || asked == u"latest" ? now.file : asked, 0};
     if (first.isEmpty())
         return Error{ErrorCode::InvalidArgument,
-                     QStringLiteral("%1 needs the first binary log that is to stay: -binlog %2, or latest")
+                     Phrase(u"%1 needs the first binary log that is to stay: -binlog %2, or latest")
                          .arg(change.order.command, now.file),
                      0};
     if (logStem(first) != logStem(now) || first.fileNumber() > now.fileNumber())
         return cannotPlan(u"no-such-binlog", QStringLiteral("%1 has no binary log %2; its newest is %3"),
                           {change.name(), first.file, now.file});
-    const QString needed = change.order.force ? QString() : needsOlderThan(change, first);
+    const Phrase needed = change.order.force ? Phrase() : needsOlderThan(change, first);
     if (!needed.isEmpty())
         return cannotPlan(u"binlog-needed", QStringLiteral("a replica may need what is before %1: %2"),
                           {first.file, needed});
     Step &purge = only(change, QStringLiteral("Purge binary logs"), StepKind::PurgeLogs,
-                       age ? QStringLiteral("Those written to within the last %1 stay.").arg(asked)
-                           : QStringLiteral("%1 is the first one that stays.").arg(first.file));
+                       age ? Phrase(u"Those written to within the last %1 stay.").arg(asked)
+                           : Phrase(u"%1 is the first one that stays.").arg(first.file));
     purge.text = age ? asked : first.file;
     purge.budget = kWriteBudget;
     return Done{};

@@ -56,7 +56,7 @@ Result<QList<InstanceKey>> replicasMeant(const Change &change, const InstanceKey
     const QRegularExpression pattern(change.order.pattern);
     if (!pattern.isValid())
         return Error{ErrorCode::InvalidArgument,
-                     QStringLiteral("-pattern is not a regular expression: %1").arg(pattern.errorString())};
+                     Phrase(u"-pattern is not a regular expression: %1").arg(pattern.errorString())};
     const QList<ServerPtr> replicas = change.fleet.replicasOf(master);
     QList<InstanceKey> keys;
     for (const ServerPtr &replica : replicas) {
@@ -65,12 +65,11 @@ Result<QList<InstanceKey>> replicasMeant(const Change &change, const InstanceKey
     }
     if (!keys.isEmpty())
         return keys;
-    return Error{
-        ErrorCode::NotFound,
-        change.order.pattern.isEmpty()
-            ? (replicas.isEmpty() ? QStringLiteral("%1 has no replicas") : QStringLiteral("%1 has no other replicas"))
-                  .arg(master.toString())
-            : QStringLiteral("%1 has no replica that matches %2").arg(master.toString(), change.order.pattern)};
+    return Error{ErrorCode::NotFound,
+                 change.order.pattern.isEmpty()
+                     ? (replicas.isEmpty() ? Phrase(u"%1 has no replicas") : Phrase(u"%1 has no other replicas"))
+                           .arg(master.toString())
+                     : Phrase(u"%1 has no replica that matches %2").arg(master.toString(), change.order.pattern)};
 }
 
 Status moveBelowOther(const Change &change, const InstanceKey &master)
@@ -87,7 +86,7 @@ Status moveAll(const Change &change, const Result<QList<InstanceKey>> &meant, co
         return meant.error();
     BATON_TRY(known, change.writer.known(master));
     change.writer.chooseDestination(known->key());
-    change.writer.plan().summary = QStringLiteral("Nothing to do: %1.").arg(meant.error().message);
+    change.writer.plan().summary = Phrase(u"Nothing to do: %1.").arg(meant.error().message);
     return Done{};
 }
 
@@ -209,7 +208,7 @@ Status regroup(const Change &change)
     const QList<Candidate> ranked =
         rankCandidates(clusterAround(change.fleet, change.server->key()), change.server->key(), change.policy);
     if (ranked.isEmpty())
-        return Error{ErrorCode::NotFound, QStringLiteral("%1 has no replicas").arg(change.name())};
+        return Error{ErrorCode::NotFound, Phrase(u"%1 has no replicas").arg(change.name())};
     if (!ranked.first().eligible)
         return cannotPlan(u"no-candidate", QStringLiteral("no replica of %1 may be a master: %2"),
                           {change.name(), ranked.first().why});
@@ -234,7 +233,7 @@ Status regroupBinlogServers(const Change &change)
     servers.removeIf([](const ServerPtr &one) { return !one->instance.isBinlogServer() || !answersNow(*one).ok(); });
     if (servers.size() < 2)
         return Error{ErrorCode::NotFound,
-                     QStringLiteral("%1 has fewer than two binlog servers as replicas").arg(change.name()), 0};
+                     Phrase(u"%1 has fewer than two binlog servers as replicas").arg(change.name()), 0};
     const auto leader =
         std::max_element(servers.cbegin(), servers.cend(), [](const ServerPtr &one, const ServerPtr &other) {
             return one->instance.replication.read < other->instance.replication.read;
@@ -376,34 +375,34 @@ constexpr ChangePlanner kChangePlanners[]{
 };
 
 /// `Move db3:3306 from db1:3306 below db2:3306.`
-QString sentence(const Plan &plan)
+Phrase sentence(const Plan &plan)
 {
     if (!plan.summary.isEmpty())
         return plan.summary;
     const Move &first = plan.moves.first();
     if (first.to.isDetached())
-        return QStringLiteral("Detach %1 from %2.").arg(first.server.toString(), first.from.toString());
+        return Phrase(u"Detach %1 from %2.").arg(first.server.toString(), first.from.toString());
     if (first.from.host.isEmpty())
-        return QStringLiteral("Make %1 and %2 co-masters: %1 replicates from %2 too.")
+        return Phrase(u"Make %1 and %2 co-masters: %1 replicates from %2 too.")
             .arg(first.server.toString(), first.to.toString());
     if (first.to.host.isEmpty())
-        return QStringLiteral("Stop %1 replicating from %2.").arg(first.server.toString(), first.from.toString());
+        return Phrase(u"Stop %1 replicating from %2.").arg(first.server.toString(), first.from.toString());
     if (first.from.isDetached())
-        return QStringLiteral("Attach %1 to %2 again.").arg(first.server.toString(), first.to.toString());
-    QStringList parts;
+        return Phrase(u"Attach %1 to %2 again.").arg(first.server.toString(), first.to.toString());
+    Phrases parts;
     for (qsizetype i = 0; i < plan.moves.size();) {
         const Move &move = plan.moves.at(i);
         QStringList names;
         for (; i < plan.moves.size() && plan.moves.at(i).to == move.to && plan.moves.at(i).from == move.from; ++i)
             names << plan.moves.at(i).server.toString();
         constexpr int kNamed = 3;
-        const QString who =
-            names.size() > kNamed ? QStringLiteral("%1 replicas").arg(names.size()) : names.join(QStringLiteral(", "));
+        const Phrase who =
+            names.size() > kNamed ? Phrase(u"%1 replicas").arg(names.size()) : Phrase(names.join(QStringLiteral(", ")));
         parts << (move.from == move.to
-                      ? QStringLiteral("%1 below %2 as before").arg(who, move.to.toString())
-                      : QStringLiteral("%1 from %2 below %3").arg(who, move.from.toString(), move.to.toString()));
+                      ? Phrase(u"%1 below %2 as before").arg(who, move.to.toString())
+                      : Phrase(u"%1 from %2 below %3").arg(who, move.from.toString(), move.to.toString()));
     }
-    return QStringLiteral("Move %1.").arg(parts.join(QStringLiteral(", then ")));
+    return Phrase(u"Move %1.").arg(parts.join(QStringLiteral(", then ")));
 }
 
 /// The fleet as the order's plan has to see it. A move of a server with several masters concerns the channel that leads into its new
@@ -415,15 +414,25 @@ FleetSnapshot seenFor(const FleetSnapshot &fleet, const ChangeOrder &order, Scop
     return server ? seenFrom(fleet, server->clusterName) : fleet;
 }
 
-/// Warns of errant transactions on the new masters.
+/// Warns of errant transactions on the new masters, and of those that do not replicate.
 void warn(const FleetSnapshot &fleet, Plan &plan)
 {
     QList<InstanceKey> told;
     for (const Move &move : std::as_const(plan.moves)) {
         const ServerPtr master = fleet.find(move.to);
-        if (!master || master->instance.gtidErrant.isEmpty() || told.contains(move.to))
+        if (!master || told.contains(move.to))
             continue;
         told << move.to;
+        const Replication &link = master->instance.replication;
+        const bool staysReplica = !changedBy(plan).contains(move.to) && link.master.isValid() && move.from != move.to;
+        if (staysReplica && (link.ioThread == ThreadState::Stopped || link.sqlThread == ThreadState::Stopped))
+            plan.warn(
+                u"stopped-source",
+                QStringLiteral("%1 does not replicate, so its new replicas get no new writes, and the move of one that "
+                               "is ahead of it fails"),
+                {move.to.toString()});
+        if (master->instance.gtidErrant.isEmpty())
+            continue;
         // MariaDB replicas continue after the highest sequence number that they have, so they may skip errant transactions below it.
         plan.warn(u"errant-source",
                   master->instance.version.isMariaDb()
@@ -462,10 +471,10 @@ Result<Plan> planChange(const FleetSnapshot &known, const ChangeOrder &order, co
     const auto planner = std::find_if(std::begin(kChangePlanners), std::end(kChangePlanners),
                                       [&](const ChangePlanner &one) { return one.command == order.command; });
     if (!command || planner == std::end(kChangePlanners))
-        return Error{ErrorCode::InvalidArgument, QStringLiteral("%1 changes no topology").arg(order.command)};
+        return Error{ErrorCode::InvalidArgument, Phrase(u"%1 changes no topology").arg(order.command)};
     if (command->destination == Destination::Needed && !order.destination.isValid())
         return Error{ErrorCode::InvalidArgument,
-                     QStringLiteral("%1 needs a destination (-d): the new master").arg(order.command)};
+                     Phrase(u"%1 needs a destination (-d): the new master").arg(order.command)};
     const FleetSnapshot fleet = seenFor(known, order, command->scope);
     Plan plan = begunFor(fleet, order);
     ChangeWriter writer(fleet, policy, plan);

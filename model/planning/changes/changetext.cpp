@@ -5,7 +5,7 @@
 #include "model/planning/changes/rebuilding.h"
 namespace baton {
 
-static QString describeLoss(qint64 known, const QString &whyUnknown)
+static QString describeLoss(qint64 known, const Phrase &whyUnknown)
 {
     if (whyUnknown.isEmpty())
         return known == 0 ? QStringLiteral("none") : QString::number(known);

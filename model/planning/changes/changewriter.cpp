@@ -54,7 +54,7 @@ Status ChangeWriter::move(const QList<InstanceKey> &servers, const InstanceKey &
     BATON_TRY(parent, known(master));
     QMap<MoveMethod, QList<ServerPtr>> together; // in one order: the plan's hash depends on it
     QList<ServerPtr> byCoordinates;
-    QStringList obstacles;
+    Phrases obstacles;
     for (const InstanceKey &key : servers) {
         BATON_TRY(server, known(key));
         Status may = mayMoveBelow(m_fleet, *server, *parent, m_policy);
@@ -80,7 +80,7 @@ Status ChangeWriter::move(const QList<InstanceKey> &servers, const InstanceKey &
     }
     if (together.isEmpty() && byCoordinates.isEmpty())
         return cannotPlan(u"nothing-moves", QStringLiteral("%1"), {obstacles.join(QStringLiteral("; "))});
-    for (const QString &obstacle : std::as_const(obstacles))
+    for (const Phrase &obstacle : std::as_const(obstacles))
         m_plan.warn(u"not-moved", QStringLiteral("left where it is: %1"), {obstacle});
     for (const QList<ServerPtr> &moved : together.values() + QList<QList<ServerPtr>>{byCoordinates})
         inheritSkippedTag(*this, moved, *parent);

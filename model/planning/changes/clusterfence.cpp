@@ -54,9 +54,9 @@ QList<ServerPtr> fenceOldMasters(const Change &change, const Cluster &cluster)
 
 } // namespace
 
-QString whyFenced(const InstanceKey &master)
+Phrase whyFenced(const InstanceKey &master)
 {
-    return QStringLiteral("the cluster is fenced, so no server may accept writes there; end that first: unfence -i %1")
+    return Phrase(u"the cluster is fenced, so no server may accept writes there; end that first: unfence -i %1")
         .arg(master.toString());
 }
 
@@ -100,7 +100,7 @@ Status fenceCluster(const Change &change)
                               QStringLiteral("nobody can write until somebody allows it again: unfence -i %1"),
                               {writers.first()->key().toString()});
     change.writer.plan().summary =
-        QStringLiteral("Fence cluster %1: %2 becomes read-only.").arg(clusterNameOf(cluster), namesOf(writers));
+        Phrase(u"Fence cluster %1: %2 becomes read-only.").arg(clusterNameOf(cluster), namesOf(writers));
     return Done{};
 }
 
@@ -133,8 +133,8 @@ Status unfenceCluster(const Change &change)
         else
             change.writer.plan().warn(u"unchanged", QStringLiteral("%1 stays as it is"), {one->key().toString()});
     }
-    change.writer.plan().summary = QStringLiteral("End the fence of cluster %1: %2 accepts writes again.")
-                                       .arg(clusterNameOf(cluster), namesOf(fenced));
+    change.writer.plan().summary =
+        Phrase(u"End the fence of cluster %1: %2 accepts writes again.").arg(clusterNameOf(cluster), namesOf(fenced));
     return Done{};
 }
 

@@ -12,7 +12,7 @@ Status fenceCluster(const Change &change);
 Status unfenceCluster(const Change &change);
 
 /// The error text for a takeover from a fenced master.
-QString whyFenced(const InstanceKey &master);
+Phrase whyFenced(const InstanceKey &master);
 /// An error when the cluster is fenced: no server may be made its master then.
 Status notFenced(const Server &master);
 

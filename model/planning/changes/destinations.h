@@ -12,7 +12,7 @@ namespace baton {
 struct PossibleMaster {
     InstanceKey key;
     MoveMethod method = MoveMethod::None; ///< None: it cannot
-    QString why;                          ///< why not
+    Phrase why;                           ///< why not
     ChangeOrder order{};                  ///< set when it can
 };
 

@@ -36,7 +36,7 @@ QMap<InstanceKey, QList<InstanceKey>> leavingReplicas(const Plan &plan, const Fl
     return leaving;
 }
 
-void prependSemiSyncStep(Plan &plan, const InstanceKey &server, const QString &change, const QString &why,
+void prependSemiSyncStep(Plan &plan, const InstanceKey &server, const QString &change, const Phrase &why,
                          OnFailure onFailure)
 {
     // A rebuild would keep that server locked for hours, so DurabilityKeeper makes the change.

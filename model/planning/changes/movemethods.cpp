@@ -21,14 +21,14 @@ QString nameOf(const Server &server)
 
 /// Why a replica that uses coordinates cannot change to GTID; empty when it can. MariaDB keeps a GTID position for such a replica too, but
 /// not for domains in which the replica itself wrote last.
-QString changeObstacle(const Instance &replica, const Instance &master)
+Phrase changeObstacle(const Instance &replica, const Instance &master)
 {
     if (!replica.version.isMariaDb())
         return leftOutObstacle(replica, master);
     const auto domains = MariaDbGtidPosition::parse(replica.gtidExecuted).valueOr({}).domains();
     for (auto it = domains.cbegin(); it != domains.cend(); ++it) {
         if (it->serverId == replica.serverId)
-            return QStringLiteral("%1 itself wrote last in GTID domain %2, so its position there is unknown")
+            return Phrase(u"%1 itself wrote last in GTID domain %2, so its position there is unknown")
                 .arg(replica.key.toString())
                 .arg(it.key());
     }
@@ -37,7 +37,7 @@ QString changeObstacle(const Instance &replica, const Instance &master)
 
 /// Why the replica cannot go on below `master` by GTID; empty when it can. `isOrphan`: its present master does not answer, so it cannot be
 /// moved by coordinates.
-QString gtidObstacle(const Server &replica, const Server &master, MethodsAllowed allowed, bool isOrphan)
+Phrase gtidObstacle(const Server &replica, const Server &master, MethodsAllowed allowed, bool isOrphan)
 {
     const Instance &x = replica.instance;
     const Instance &y = master.instance;
@@ -46,85 +46,82 @@ QString gtidObstacle(const Server &replica, const Server &master, MethodsAllowed
     if (x.version.isMariaDb() != y.version.isMariaDb())
         return QStringLiteral("MariaDB and MySQL have different GTIDs");
     if (!x.version.isMariaDb() && !y.supportsMySqlGtid())
-        return QStringLiteral("%1 has gtid_mode %2")
+        return Phrase(u"%1 has gtid_mode %2")
             .arg(nameOf(master), y.gtidMode.isEmpty() ? QStringLiteral("OFF") : y.gtidMode);
     if (!x.usesGtid() && !isOrphan && allowed != MethodsAllowed::GtidOnly)
-        return QStringLiteral("%1 replicates by coordinates").arg(nameOf(replica));
+        return Phrase(u"%1 replicates by coordinates").arg(nameOf(replica));
     // Such a replica does not tell which transactions it has received.
     if (!x.usesGtid() && !isOrphan && x.version.isMariaDb())
-        return QStringLiteral("%1 replicates by coordinates; let it use GTID first: enable-gtid -i %1")
-            .arg(nameOf(replica));
+        return Phrase(u"%1 replicates by coordinates; let it use GTID first: enable-gtid -i %1").arg(nameOf(replica));
     if (!x.usesGtid() && !x.version.isMariaDb() && x.gtidMode != u"ON")
-        return QStringLiteral("%1 has gtid_mode %2")
+        return Phrase(u"%1 has gtid_mode %2")
             .arg(nameOf(replica), x.gtidMode.isEmpty() ? QStringLiteral("OFF") : x.gtidMode);
-    if (const QString why = x.usesGtid() ? QString() : changeObstacle(x, y); !why.isEmpty())
+    if (const Phrase why = x.usesGtid() ? Phrase() : changeObstacle(x, y); !why.isEmpty())
         return why;
-    if (const QString shared = sharedDomain(x, {&y}); !shared.isEmpty())
+    if (const Phrase shared = sharedDomain(x, {&y}); !shared.isEmpty())
         return shared;
     if (const qint64 gone = goneFrom(y, x); gone > 0)
-        return QStringLiteral("%1 has purged %2 that %3 has not applied")
+        return Phrase(u"%1 has purged %2 that %3 has not applied")
             .arg(nameOf(master), transactionsText(gone), nameOf(replica));
     return doubtAboutLogs(y, x);
 }
 
 /// Why a server cannot be brought to the same place as another one: its replication must run and not be far behind. Empty when it can.
-QString unsteadiness(const Server &server, const Policy &policy)
+Phrase unsteadiness(const Server &server, const Policy &policy)
 {
     const Instance &instance = server.instance;
     if (!instance.replicaRunning())
-        return QStringLiteral("replication does not run on %1").arg(nameOf(server));
+        return Phrase(u"replication does not run on %1").arg(nameOf(server));
     if (instance.replication.sqlDelay > policy.reasonableMaintenanceLagSeconds)
-        return QStringLiteral("%1 is delayed by %2 s on purpose")
-            .arg(nameOf(server))
-            .arg(instance.replication.sqlDelay);
+        return Phrase(u"%1 is delayed by %2 s on purpose").arg(nameOf(server)).arg(instance.replication.sqlDelay);
     const std::optional<qint64> lag = instance.replication.secondsBehindMaster;
     if (lag && *lag > policy.reasonableMaintenanceLagSeconds)
-        return QStringLiteral("%1 is %2 s behind, more than ReasonableMaintenanceReplicationLagSeconds allows")
+        return Phrase(u"%1 is %2 s behind, more than ReasonableMaintenanceReplicationLagSeconds allows")
             .arg(nameOf(server))
             .arg(*lag);
     return {};
 }
 
-QString coordinatesObstacle(const FleetSnapshot &fleet, const Server &replica, const Server &master,
-                            const Policy &policy)
+Phrase coordinatesObstacle(const FleetSnapshot &fleet, const Server &replica, const Server &master,
+                           const Policy &policy)
 {
     if (replica.instance.usesGtid())
-        return QStringLiteral("%1 replicates by GTID, which this method would switch off").arg(nameOf(replica));
+        return Phrase(u"%1 replicates by GTID, which this method would switch off").arg(nameOf(replica));
     const ServerPtr present = masterOf(fleet, replica.key());
     if (!present)
-        return QStringLiteral("the master of %1 is not known").arg(nameOf(replica));
+        return Phrase(u"the master of %1 is not known").arg(nameOf(replica));
     if (const Status answers = answersNow(*present); !answers.ok())
         return answers.error().message;
     const bool up = fleet.keyOf(present->instance.replication.master) == master.key();
     const bool sideways = fleet.keyOf(master.instance.replication.master) == present->key();
     if (!up && !sideways)
-        return QStringLiteral("%1 is neither the master of %2 nor a replica of it: it takes several moves")
+        return Phrase(u"%1 is neither the master of %2 nor a replica of it: it takes several moves")
             .arg(nameOf(master), nameOf(*present));
-    if (const QString why = unsteadiness(replica, policy); !why.isEmpty())
+    if (const Phrase why = unsteadiness(replica, policy); !why.isEmpty())
         return why;
     return unsteadiness(up ? *present : master, policy);
 }
 
-QString pseudoGtidObstacle(const Server &replica, const Server &master, const Policy &policy, MethodsAllowed allowed)
+Phrase pseudoGtidObstacle(const Server &replica, const Server &master, const Policy &policy, MethodsAllowed allowed)
 {
     if (!policy.pseudoGtid)
         return QStringLiteral("PseudoGTIDPattern is not set");
     if (replica.instance.usesGtid())
-        return QStringLiteral("%1 replicates by GTID, which this method would switch off").arg(nameOf(replica));
+        return Phrase(u"%1 replicates by GTID, which this method would switch off").arg(nameOf(replica));
     if (master.instance.isBinlogServer())
         return QStringLiteral("a binlog server cannot be searched");
     if (master.instance.isMultiSource())
-        return QStringLiteral("the binary log of %1 holds what its other masters wrote, too").arg(nameOf(master));
+        return Phrase(u"the binary log of %1 holds what its other masters wrote, too").arg(nameOf(master));
     const bool both = replica.instance.usingPseudoGtid && master.instance.usingPseudoGtid;
     if (both || allowed == MethodsAllowed::PseudoGtidOnly)
         return {};
     return QStringLiteral("DetectPseudoGTIDQuery does not say that both have Pseudo-GTID entries");
 }
 
-QString sameLogObstacle(const FleetSnapshot &fleet, const Server &replica, const Server &master, MethodsAllowed allowed)
+Phrase sameLogObstacle(const FleetSnapshot &fleet, const Server &replica, const Server &master, MethodsAllowed allowed)
 {
     if (replica.instance.usesGtid())
-        return QStringLiteral("%1 replicates by GTID, which this method would switch off").arg(nameOf(replica));
+        return Phrase(u"%1 replicates by GTID, which this method would switch off").arg(nameOf(replica));
     const ServerPtr present = masterOf(fleet, replica.key());
     const bool stays = present && present->key() == master.key();
     if (stays || allowed == MethodsAllowed::SameLogToo)
@@ -163,24 +160,24 @@ ServerPtr galeraNodeAbove(const FleetSnapshot &fleet, const InstanceKey &key)
     return nullptr;
 }
 
-QString galeraObstacle(const FleetSnapshot &fleet, const Server &replica, const Server &master)
+Phrase galeraObstacle(const FleetSnapshot &fleet, const Server &replica, const Server &master)
 {
     const ServerPtr from = galeraNodeAbove(fleet, replica.instance.replication.master);
     const ServerPtr to = from ? galeraNodeAbove(fleet, master.key()) : nullptr;
     if (!to || from == to || !(from->instance.group.hasOwnGtids || to->instance.group.hasOwnGtids))
         return {};
-    return QStringLiteral("the Galera nodes %1 and %2 number transactions differently (wsrep_gtid_mode is OFF)")
+    return Phrase(u"the Galera nodes %1 and %2 number transactions differently (wsrep_gtid_mode is OFF)")
         .arg(nameOf(*from), nameOf(*to));
 }
 
 } // namespace
 
-QString MethodChoice::obstacle() const
+Phrase MethodChoice::obstacle() const
 {
-    QStringList reasons;
+    Phrases reasons;
     for (const MethodNotChosen &other : others) {
         if (method == MoveMethod::None)
-            reasons << QStringLiteral("%1: %2").arg(toString(other.method), other.why);
+            reasons << Phrase(u"%1: %2").arg(toString(other.method), other.why);
     }
     return reasons.join(QStringLiteral("; "));
 }
@@ -188,16 +185,16 @@ QString MethodChoice::obstacle() const
 MethodChoice chooseMethod(const FleetSnapshot &fleet, const Server &replica, const Server &master, const Policy &policy,
                           MethodsAllowed allowed)
 {
-    const auto unless = [allowed](std::initializer_list<MethodsAllowed> others, const QString &obstacle) {
+    const auto unless = [allowed](std::initializer_list<MethodsAllowed> others, const Phrase &obstacle) {
         const bool rulesOut = std::find(others.begin(), others.end(), allowed) != others.end();
-        return rulesOut ? QStringLiteral("another method was asked for") : obstacle;
+        return rulesOut ? Phrase(u"another method was asked for") : obstacle;
     };
     constexpr auto kGtid = MethodsAllowed::GtidOnly;
     constexpr auto kPseudo = MethodsAllowed::PseudoGtidOnly;
     const ServerPtr present = masterOf(fleet, replica.key());
     const bool isOrphan = present && !answersNow(*present).ok();
-    const QString galera = galeraObstacle(fleet, replica, master);
-    const std::pair<MoveMethod, QString> methods[] = {
+    const Phrase galera = galeraObstacle(fleet, replica, master);
+    const std::pair<MoveMethod, Phrase> methods[] = {
         {MoveMethod::Gtid,
          unless({kPseudo}, galera.isEmpty() ? gtidObstacle(replica, master, allowed, isOrphan) : galera)},
         {MoveMethod::SameLog, unless({kGtid, kPseudo}, sameLogObstacle(fleet, replica, master, allowed))},
@@ -210,7 +207,7 @@ MethodChoice chooseMethod(const FleetSnapshot &fleet, const Server &replica, con
             choice.method = method;
         else
             choice.others << MethodNotChosen{
-                method, obstacle.isEmpty() ? QStringLiteral("%1 is simpler").arg(toString(choice.method)) : obstacle};
+                method, obstacle.isEmpty() ? Phrase(u"%1 is simpler").arg(toString(choice.method)) : obstacle};
     }
     return choice;
 }

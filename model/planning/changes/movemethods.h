@@ -20,7 +20,7 @@ struct MethodChoice {
     MoveMethod method = MoveMethod::None; ///< None: there is no way
     QList<MethodNotChosen> others;
     /// All reasons why there is no way; empty when there is one.
-    QString obstacle() const;
+    Phrase obstacle() const;
 };
 
 /// How `replica` could be moved below `master` at once. By coordinates that is only possible to its master's master, or below a sibling.

@@ -137,9 +137,9 @@ Status checkDonorCommits(const Change &change, const Server &donor)
             {name});
         return Done{};
     }
-    const QString why =
-        QStringLiteral("no replica acknowledges the commits of %1, so under strict the copy would wait for them "
-                       "forever. Set Durability to lossless and reload, rebuild %2, and then set strict again")
+    const Phrase why =
+        Phrase(u"no replica acknowledges the commits of %1, so under strict the copy would wait for them "
+               "forever. Set Durability to lossless and reload, rebuild %2, and then set strict again")
             .arg(name, change.name());
     if (!change.policy.hasHooksToRebuild) // a clone deletes the server's data first
         return cannotPlan(u"cannot-copy", QStringLiteral("%1"), {why});
@@ -279,7 +279,7 @@ void copySkippedTag(const Change &change, const Server &donor)
         change.writer.stages().stage(QStringLiteral("Remember it"));
     change.writer.stages()
         .step(inherits ? StepKind::PutTag : StepKind::DeleteTag, change.server->key(),
-              inherits ? skippedText(donor) : QStringLiteral("It can take over again."), OnFailure::Abort)
+              inherits ? skippedText(donor) : Phrase(u"It can take over again."), OnFailure::Abort)
         .text = kSkippedTag.toString();
 }
 
@@ -353,7 +353,7 @@ Status rebuild(const Change &change)
     stages.stage(QStringLiteral("End its downtime"));
     stages.step(StepKind::EndDowntime, change.server->key(), QStringLiteral("It can take over again."),
                 OnFailure::Continue);
-    change.writer.plan().summary = QStringLiteral("Rebuild %1 from %2, and let it replicate from %3.")
+    change.writer.plan().summary = Phrase(u"Rebuild %1 from %2, and let it replicate from %3.")
                                        .arg(change.name(), donor->key().toString(), master->key().toString());
     return Done{};
 }

@@ -206,7 +206,7 @@ Status rejoin(const Change &change)
                           QStringLiteral("%2 has purged %3 that %1 lacks. Name a server that has them (-d), or rebuild "
                                          "it: rebuild -i %1"),
                           {name, master->key().toString(), transactionsText(gone)});
-    if (const QString doubt = doubtAboutLogs(master->instance, former.instance); !doubt.isEmpty())
+    if (const Phrase doubt = doubtAboutLogs(master->instance, former.instance); !doubt.isEmpty())
         return cannotPlan(u"rejoin-in-doubt", QStringLiteral("%1"), {doubt});
     BATON_CHECK(knowsItsPlace(former.instance, master->instance));
     PlanWriter &stages = change.writer.stages();
@@ -219,8 +219,8 @@ Status rejoin(const Change &change)
     stages.stage(QStringLiteral("End its downtime"));
     stages.step(StepKind::EndDowntime, former.key(), QStringLiteral("It can take over again."), OnFailure::Continue);
     change.writer.plan().summary = (successorOf(change.fleet, former.key())
-                                        ? QStringLiteral("Rejoin %1 as a replica of %2, which has taken over from it.")
-                                        : QStringLiteral("Rejoin %1 as a replica of %2."))
+                                        ? Phrase(u"Rejoin %1 as a replica of %2, which has taken over from it.")
+                                        : Phrase(u"Rejoin %1 as a replica of %2."))
                                        .arg(name, master->key().toString());
     return Done{};
 }

@@ -24,6 +24,12 @@ ServerPtr successorOfMaster(const FleetSnapshot &fleet, const Server &replica);
 /// Whether a former master can follow `master`: it must have no transactions that `master` lacks. The error names them.
 Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master);
 
+/// The GTIDs that the reason of that error names; empty for any other reason.
+inline QString errantTransactionsIn(const Phrase &reason)
+{
+    return reason.code() == u"needs-rebuild" ? reason.args().value(3) : Phrase();
+}
+
 /// The server to ask for the account that replicas of `master` use: one of them other than `attached`, or else `master` itself.
 InstanceKey accountHolder(const FleetSnapshot &fleet, const ServerPtr &master, const InstanceKey &attached);
 

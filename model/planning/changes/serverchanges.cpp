@@ -35,7 +35,7 @@ Status checkReplicates(const Change &change)
     return cannotPlan(u"no-source", QStringLiteral("%1 is not a replica"), {change.name()});
 }
 
-Step &stopThreads(const Change &change, const QString &why)
+Step &stopThreads(const Change &change, const Phrase &why)
 {
     return only(change, QStringLiteral("Stop replication"), StepKind::StopReplication, why);
 }
@@ -136,7 +136,7 @@ Result<qint64> numberGiven(const Change &change, const QString &what)
     const qint64 number = change.order.value.toLongLong(&isNumber);
     if (isNumber && number >= 0)
         return number;
-    return Error{ErrorCode::InvalidArgument, QStringLiteral("%1 needs %2").arg(change.order.command, what), 0};
+    return Error{ErrorCode::InvalidArgument, Phrase(u"%1 needs %2").arg(change.order.command, what), 0};
 }
 
 /// The server that took over from this one, if a recovery replaced it and it does not replicate since; else null.
@@ -150,7 +150,7 @@ ServerPtr formerly(const Change &change)
 Result<GtidSet> errantOf(const Change &change)
 {
     const Instance &instance = change.server->instance;
-    const auto refuse = [&](const QString &why) {
+    const auto refuse = [&](const Phrase &why) {
         return cannotPlan(u"not-applicable", QStringLiteral("%1 will not operate on %2: %3"),
                           {change.order.command, change.name(), why});
     };
@@ -173,8 +173,8 @@ Status changeGtidUse(const Change &change, bool on)
     const Instance &instance = change.server->instance;
     if (instance.usesGtid() == on)
         return cannotPlan(u"gtid-unchanged", QStringLiteral("%1"),
-                          {on ? QStringLiteral("%1 uses GTID already").arg(change.name())
-                              : QStringLiteral("%1 does not use GTID").arg(change.name())});
+                          {on ? Phrase(u"%1 uses GTID already").arg(change.name())
+                              : Phrase(u"%1 does not use GTID").arg(change.name())});
     const bool has = instance.version.isMariaDb() || instance.supportsMySqlGtid();
     if (on && !has)
         return cannotPlan(u"no-gtid", QStringLiteral("%1 has no GTIDs: gtid_mode is off"), {change.name()});
@@ -268,7 +268,7 @@ Status skipQuery(const Change &change)
     BATON_CHECK(checkCanReceiveAgain(change));
     tagAsSkipped(change);
     only(change, QStringLiteral("Skip"), StepKind::SkipTransaction,
-         QStringLiteral("Its SQL thread stopped there: %1").arg(link.lastSqlError));
+         Phrase(u"Its SQL thread stopped there: %1").arg(link.lastSqlError));
     change.writer.plan().warn(u"skips", QStringLiteral("%1 will lack what it skips, the rest of that transaction too"),
                               {change.name()});
     change.writer.plan().unknownLoss = QStringLiteral("Baton does not know which rows the skipped transaction changes");
@@ -295,11 +295,11 @@ Status delayReplication(const Change &change)
     BATON_TRY(seconds, numberGiven(change, QStringLiteral("a delay in seconds (-duration 10m, or 0s for none)")));
     BATON_CHECK(checkCanReceiveAgain(change));
     BATON_CHECK(checkSourceHasRelayLog(change.fleet, change.server->instance));
-    change.writer.plan().summary = QStringLiteral("Delay %1 by %2 s.").arg(change.name(), change.order.value);
+    change.writer.plan().summary = Phrase(u"Delay %1 by %2 s.").arg(change.name(), change.order.value);
     stopThreads(change, QStringLiteral("Its replication settings are changed."));
     only(change, QStringLiteral("Change its replication settings"), StepKind::SetDelay,
-         seconds == 0 ? QStringLiteral("It applies everything at once.")
-                      : QStringLiteral("It applies everything %1 s late.").arg(seconds))
+         seconds == 0 ? Phrase(u"It applies everything at once.")
+                      : Phrase(u"It applies everything %1 s late.").arg(seconds))
         .text = QString::number(seconds);
     startAgain(change);
     return Done{};
@@ -317,7 +317,7 @@ Status eraseErrant(const Change &change)
     if (change.server->instance.isReplica())
         stopThreads(change, QStringLiteral("Nothing may be written meanwhile."));
     Step &erase = only(change, QStringLiteral("RESET MASTER (deletes all binlogs)"), StepKind::EraseErrant,
-                       QStringLiteral("No replica will ask for %1 any more.").arg(errant.toString()));
+                       Phrase(u"No replica will ask for %1 any more.").arg(errant.toString()));
     erase.text = errant.toString();
     erase.budget = kWriteBudget;
     if (change.server->instance.isReplica())
@@ -468,7 +468,7 @@ Status makeWriteable(const Change &change)
         change.writer.plan().warn(u"lacks-transactions",
                                   QStringLiteral("%1 lacks transactions that %2 has, or has had"),
                                   {change.name(), current.cause.toString()});
-    if (const QString why = whyLossIsHidden(cluster, *change.server); !why.isEmpty())
+    if (const Phrase why = whyLossIsHidden(cluster, *change.server); !why.isEmpty())
         change.writer.plan().unknownLoss = why;
     if (const Status outside = checkOutsideGroup(change.server->instance); !outside.ok())
         change.writer.plan().warn(outside.error());
@@ -514,9 +514,9 @@ Status changeSemiSync(const Change &change)
         BATON_CHECK(checkSourceHasRelayLog(change.fleet, change.server->instance));
     if (!on && !ofMaster)
         warnOfMissingAcknowledgements(change);
-    say(change,
-        QStringLiteral("Switch semi-sync of %1 as %2 %3.")
-            .arg(QStringLiteral("%1"), ofMaster ? u"master" : u"replica", on ? u"on" : u"off"));
+    change.writer.plan().summary =
+        Phrase(u"Switch semi-sync of %1 as %2 %3.")
+            .arg(change.name(), QStringView(ofMaster ? u"master" : u"replica"), QStringView(on ? u"on" : u"off"));
     only(change, QStringLiteral("Semi-sync"), StepKind::ChangeSemiSync,
          ofMaster ? QStringLiteral("As master: whether commits wait for acknowledgements.")
                   : QStringLiteral("As replica: whether it acknowledges what it receives."))
@@ -536,7 +536,7 @@ Status endStatement(const Change &change)
     BATON_CHECK(answersNow(*change.server));
     BATON_TRY(session, numberGiven(change, QStringLiteral("the number of a session: -session 12")));
     only(change, QStringLiteral("Kill a statement"), StepKind::EndStatement,
-         QStringLiteral("What session %1 runs is interrupted.").arg(session))
+         Phrase(u"What session %1 runs is interrupted.").arg(session))
         .text = QString::number(session);
     return Done{};
 }
@@ -547,7 +547,7 @@ Status endSession(const Change &change)
     BATON_CHECK(answersNow(*change.server));
     BATON_TRY(session, numberGiven(change, QStringLiteral("the number of a session: -session 12")));
     only(change, QStringLiteral("Kill a session"), StepKind::EndSession,
-         QStringLiteral("Session %1 is ended, and its open transaction is rolled back.").arg(session))
+         Phrase(u"Session %1 is ended, and its open transaction is rolled back.").arg(session))
         .text = QString::number(session);
     return Done{};
 }

@@ -9,13 +9,13 @@ namespace baton {
 inline constexpr Duration kWriteBudget = 60s; ///< many transactions or binary logs
 
 /// Sets the plan's summary; `%1` in `sentence` stands for the server.
-inline void say(const Change &change, const QString &sentence)
+inline void say(const Change &change, const Phrase &sentence)
 {
     change.writer.plan().summary = sentence.arg(change.name());
 }
 
 /// Adds a stage with a single step on the server that the order names.
-inline Step &only(const Change &change, const QString &stage, StepKind kind, const QString &why)
+inline Step &only(const Change &change, const QString &stage, StepKind kind, const Phrase &why)
 {
     change.writer.stages().stage(stage);
     return change.writer.stages().step(kind, change.server->key(), why, OnFailure::Abort);

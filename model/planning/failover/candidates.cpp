@@ -21,7 +21,7 @@ namespace {
 /// One replica as it is compared with the others. The server's key is compared last, so the order is strict.
 struct Standing : Holding {
     explicit Standing(const Holding &holding) : Holding(holding) {}
-    QString veto;
+    Phrase veto;
     ServerPtr donor;         ///< the replica from which it can fetch what it lacks
     qint64 lost = 0;         ///< transactions that it cannot fetch from any replica
     int ahead = 0;           ///< how many replicas got further in the master's log, where only coordinates tell
@@ -41,10 +41,10 @@ int formatRank(const QString &format)
     return rank;
 }
 
-QString vetoOfMarks(const Server &replica, const Policy &policy)
+Phrase vetoOfMarks(const Server &replica, const Policy &policy)
 {
     if (const QString seed = claimHolder(replica, ClaimKind::Seed); !seed.isEmpty())
-        return QStringLiteral("it is being overwritten by %1").arg(seed);
+        return Phrase(u"it is being overwritten by %1").arg(seed);
     if (replica.marks.promotionRule == PromotionRule::MustNot)
         return QStringLiteral("its promotion rule is must_not");
     if (hostMatches(policy.promotionIgnoreHosts, replica.key()))
@@ -53,7 +53,7 @@ QString vetoOfMarks(const Server &replica, const Policy &policy)
 }
 
 /// Rules out replicas that failed at a step of this failover, and replicas that leave out data or may be switched off, unless an operator asked for that one.
-QString vetoOfTerms(const Server &replica, const FailoverTerms &terms)
+Phrase vetoOfTerms(const Server &replica, const FailoverTerms &terms)
 {
     const auto unable = terms.lessons.unable.constFind(replica.key());
     if (unable != terms.lessons.unable.cend())
@@ -61,22 +61,22 @@ QString vetoOfTerms(const Server &replica, const FailoverTerms &terms)
     if (mayBeSwitchedOff(replica) && terms.successor != replica.key())
         return QStringLiteral("it is drained, and may be switched off; undrain it, or name it as the new master");
     if (leavesOutData(replica.instance) && terms.successor != replica.key())
-        return QStringLiteral("it filters out part of the data (%1)")
+        return Phrase(u"it filters out part of the data (%1)")
             .arg(replica.instance.replication.hasFilters ? QStringLiteral("replication filters")
                                                          : QStringLiteral("binlog_do_db or binlog_ignore_db"));
     return {};
 }
 
-QString vetoOfLogs(const Standing &standing)
+Phrase vetoOfLogs(const Standing &standing)
 {
     const Server &replica = *standing.server;
     const Instance &instance = replica.instance;
     if (!replica.observation.valid())
         return QStringLiteral("it does not respond");
     if (const WriteTrouble &trouble = replica.observation.writeTrouble; trouble.hindrance == WriteHindrance::Storage)
-        return QStringLiteral("it could not write either: %1").arg(trouble.text);
+        return Phrase(u"it could not write either: %1").arg(trouble.text);
     if (cannotCatchUp(instance))
-        return describeStall(instance).section(QStringLiteral(". "), 0, 0);
+        return describeStall(instance).worded(describeStall(instance).section(QStringLiteral(". "), 0, 0));
     if (const Status outside = checkOutsideGroup(instance); !outside.ok())
         return outside.error().message;
     if (instance.offlineMode)
@@ -84,7 +84,7 @@ QString vetoOfLogs(const Standing &standing)
     if (instance.isBinlogServer())
         return QStringLiteral("it is a binlog server");
     if (instance.isMultiSource())
-        return QStringLiteral("it replicates from other masters too: %1").arg(describeOtherChannels(instance));
+        return Phrase(u"it replicates from other masters too: %1").arg(describeOtherChannels(instance));
     if (!instance.logBin)
         return QStringLiteral("it has no binary log");
     if (!instance.logReplicaUpdates)
@@ -93,8 +93,7 @@ QString vetoOfLogs(const Standing &standing)
         return QStringLiteral("its GTID position cannot be read");
     const Replication &link = instance.replication;
     if (link.sqlThread != ThreadState::Running && link.lastSqlErrno != 0 && !standing.applied) {
-        return QStringLiteral("its SQL thread stopped by error %1 and cannot apply what it received")
-            .arg(link.lastSqlErrno);
+        return Phrase(u"its SQL thread stopped by error %1 and cannot apply what it received").arg(link.lastSqlErrno);
     }
     // The backend's rows have neither the error's number nor the GTIDs that were received.
     if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno == 0 && !link.lastSqlError.isEmpty()
@@ -105,19 +104,18 @@ QString vetoOfLogs(const Standing &standing)
 
 /// Why a ban on failovers out of a data centre or region rules out a replica; empty when it does not. An unknown place rules it out as
 /// well, since the failover might leave the data centre or region.
-QString vetoOfPlace(const QString &kind, const QString &own, const QString &failed, const QString &ban)
+Phrase vetoOfPlace(const QString &kind, const QString &own, const QString &failed, const QString &ban)
 {
     if (own.isEmpty() || failed.isEmpty())
-        return QStringLiteral("the %1 of %2 is unknown (%3)")
+        return Phrase(u"the %1 of %2 is unknown (%3)")
             .arg(kind, own.isEmpty() ? QStringLiteral("this replica") : QStringLiteral("its master"), ban);
-    return own == failed ? QString()
-                         : QStringLiteral("it is in %1 \"%2\", not \"%3\" (%4)").arg(kind, own, failed, ban);
+    return own == failed ? Phrase() : Phrase(u"it is in %1 \"%2\", not \"%3\" (%4)").arg(kind, own, failed, ban);
 }
 
-QString vetoOfPolicy(const Instance &replica, const Server *failed, const Policy &policy)
+Phrase vetoOfPolicy(const Instance &replica, const Server *failed, const Policy &policy)
 {
     const Instance master = failed ? failed->instance : Instance{};
-    QString place;
+    Phrase place;
     if (policy.preventCrossDataCenter)
         place = vetoOfPlace(QStringLiteral("data centre"), replica.dataCenter, master.dataCenter,
                             QStringLiteral("PreventCrossDataCenterMasterFailover"));
@@ -128,24 +126,24 @@ QString vetoOfPolicy(const Instance &replica, const Server *failed, const Policy
         return place;
     const qint64 limit = policy.failPromotionOnLagMinutes * 60;
     if (limit > 0 && replica.lagSeconds.value_or(0) >= limit) {
-        return QStringLiteral("it lags %1 s, the limit is %2 s (FailMasterPromotionOnLagMinutes)")
+        return Phrase(u"it lags %1 s, the limit is %2 s (FailMasterPromotionOnLagMinutes)")
             .arg(*replica.lagSeconds)
             .arg(limit);
     }
     return {};
 }
 
-QString vetoOfHistory(const Server &replica, const Server *failed)
+Phrase vetoOfHistory(const Server &replica, const Server *failed)
 {
     const Divergence missing =
         failed && replica.instance.readOnly ? missingOwnTransactions(replica, failed->instance) : Divergence();
-    return missing.count == 0 ? QString()
-                              : QStringLiteral("it has lost transactions that it once wrote (%1)").arg(missing.gtids);
+    return missing.count == 0 ? Phrase()
+                              : Phrase(u"it has lost transactions that it once wrote (%1)").arg(missing.gtids);
 }
 
-QString vetoOf(const Standing &standing, const Server *failed, const Policy &policy, const FailoverTerms &terms)
+Phrase vetoOf(const Standing &standing, const Server *failed, const Policy &policy, const FailoverTerms &terms)
 {
-    for (const QString &veto :
+    for (const Phrase &veto :
          {vetoOfLogs(standing), vetoOfTerms(*standing.server, terms), vetoOfMarks(*standing.server, policy),
           vetoOfHistory(*standing.server, failed), vetoOfPolicy(standing.server->instance, failed, policy)}) {
         if (!veto.isEmpty())
@@ -256,40 +254,40 @@ auto orderOf(const Standing &standing, const Server *failed, const Policy &polic
     return std::tuple(rank, server.key());
 }
 
-QString reasonOf(const Standing &standing, const Server *failed)
+Phrase reasonOf(const Standing &standing, const Server *failed)
 {
     if (!standing.veto.isEmpty())
         return standing.veto;
-    QStringList parts;
+    Phrases parts;
     if (standing.received.counting == GtidUse::None)
-        parts << (standing.ahead == 0 ? QStringLiteral("has read furthest")
-                                      : QStringLiteral("%1 replicas have read further").arg(standing.ahead));
+        parts << (standing.ahead == 0 ? Phrase(u"has read furthest")
+                                      : Phrase(u"%1 replicas have read further").arg(standing.ahead));
     else if (standing.missing == 0)
         parts << QStringLiteral("has received everything that any replica has");
     else
-        parts << QStringLiteral("lacks %1 that others have received").arg(transactionsText(standing.missing));
+        parts << Phrase(u"lacks %1 that others have received").arg(transactionsText(standing.missing));
     if (standing.donor && standing.missing == 0)
-        parts << QStringLiteral("holds the beginning of a transaction until it replicates from %1")
+        parts << Phrase(u"holds the beginning of a transaction until it replicates from %1")
                      .arg(standing.donor->key().toString());
     else if (standing.donor)
-        parts << QStringLiteral("can fetch %1 of them from %2")
+        parts << Phrase(u"can fetch %1 of them from %2")
                      .arg(standing.missing - standing.lost)
                      .arg(standing.donor->key().toString());
-    parts << QStringLiteral("rule %1").arg(toString(standing.server->marks.promotionRule));
+    parts << Phrase(u"rule %1").arg(toString(standing.server->marks.promotionRule));
     if (standing.stranded > 0)
-        parts << QStringLiteral("%1 siblings could not replicate from it").arg(standing.stranded);
+        parts << Phrase(u"%1 siblings could not replicate from it").arg(standing.stranded);
     if (const QString job = claimHolder(*standing.server, ClaimKind::Restart); !job.isEmpty())
-        parts << QStringLiteral("is being restarted by %1").arg(job);
+        parts << Phrase(u"is being restarted by %1").arg(job);
     if (isInDrain(*standing.server))
         parts << QStringLiteral("is being drained");
     if (standing.server->marks.downtime)
         parts << QStringLiteral("in downtime");
     if (failed && standing.server->instance.dataCenter != failed->instance.dataCenter)
-        parts << QStringLiteral("in data centre \"%1\"").arg(standing.server->instance.dataCenter);
+        parts << Phrase(u"in data centre \"%1\"").arg(standing.server->instance.dataCenter);
     if (standing.received.errant > 0)
-        parts << QStringLiteral("%1 errant transactions of its own").arg(standing.received.errant);
+        parts << Phrase(u"%1 errant transactions of its own").arg(standing.received.errant);
     else if (hasErrant(standing))
-        parts << QStringLiteral("errant transactions of its own: %1").arg(standing.server->instance.gtidErrant);
+        parts << Phrase(u"errant transactions of its own: %1").arg(standing.server->instance.gtidErrant);
     if (standing.mayHaveGap)
         parts << QStringLiteral("may have discarded transactions that it once wrote");
     if (standing.stopped)

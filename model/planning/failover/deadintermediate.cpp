@@ -108,14 +108,14 @@ public:
     }
     const QMap<InstanceKey, QList<InstanceKey>> &below() const { return m_below; }
     QList<ServerPtr> placed() const { return m_placed; }
-    QString obstacle(const InstanceKey &replica) const { return m_obstacles.value(replica); }
+    Phrase obstacle(const InstanceKey &replica) const { return m_obstacles.value(replica); }
 
 private:
     const FleetSnapshot &m_fleet;
     const Policy &m_policy;
     QMap<InstanceKey, QList<InstanceKey>> m_below;
     QList<ServerPtr> m_placed;
-    QHash<InstanceKey, QString> m_obstacles;
+    QHash<InstanceKey, Phrase> m_obstacles;
 };
 
 /// If the failed server lives, the replicas that are still connected to it need no other master, unless it has left its group.
@@ -194,14 +194,14 @@ void writeHooks(PlanWriter &writer)
 }
 
 /// `Give the replicas of im:3306 other masters: 1 below m:3306, 2 below s:3306; left where they are: 0.`
-QString summaryOf(const Plan &plan, const QMap<InstanceKey, QList<InstanceKey>> &below)
+Phrase summaryOf(const Plan &plan, const QMap<InstanceKey, QList<InstanceKey>> &below)
 {
-    QStringList parts;
+    Phrases parts;
     for (auto it = below.cbegin(); it != below.cend(); ++it)
-        parts << QStringLiteral("%1 below %2").arg(QString::number(it->size()), it.key().toString());
+        parts << Phrase(u"%1 below %2").arg(QString::number(it->size()), it.key().toString());
     const auto left = std::count_if(plan.replicas.cbegin(), plan.replicas.cend(),
                                     [](const ReplicaAccount &one) { return one.fate == ReplicaFate::Left; });
-    return QStringLiteral("Give the replicas of %1 other masters: %2; left where they are: %3.")
+    return Phrase(u"Give the replicas of %1 other masters: %2; left where they are: %3.")
         .arg(plan.oldMaster.toString(), parts.join(QStringLiteral(", ")), QString::number(left));
 }
 
@@ -214,7 +214,7 @@ Result<Plan> planDeadIntermediate(const Cluster &cluster, const InstanceKey &fai
     const ServerPtr server = cluster.find(failed);
     if (!server)
         return Error{ErrorCode::NotFound,
-                     QStringLiteral("%1 is not known in cluster %2").arg(failed.toString(), cluster.name)};
+                     Phrase(u"%1 is not known in cluster %2").arg(failed.toString(), cluster.name)};
     if (server->observation.valid() && server->instance.group.isOnline())
         return cannotPlan(u"group-member", QStringLiteral("%1 is online in its group"), {failed.toString()});
     if (feederOf(cluster, *server).isValid()

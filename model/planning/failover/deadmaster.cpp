@@ -45,11 +45,11 @@ Duration stopBudgetOf(const Instance &replica)
     return replica.replication.stall == Stall::DiskFull ? Duration(300ms) : kStopBudget;
 }
 
-QString reasonsOf(const QList<Candidate> &candidates)
+Phrase reasonsOf(const QList<Candidate> &candidates)
 {
-    QStringList reasons;
+    Phrases reasons;
     for (const Candidate &candidate : candidates)
-        reasons << QStringLiteral("%1: %2").arg(candidate.server->key().toString(), candidate.why);
+        reasons << Phrase(u"%1: %2").arg(candidate.server->key().toString(), candidate.why);
     return reasons.join(QStringLiteral("; "));
 }
 
@@ -184,7 +184,7 @@ void writeCatchingUp(PlanWriter &writer, const FailoverCase &c)
     writer.stage(QStringLiteral("Drain"));
     if (c.last.isManaged)
         writeRecordStep(writer, c.failed->key(), c.successor->key());
-    const auto drain = [&](const Server &server, const QString &why) {
+    const auto drain = [&](const Server &server, const Phrase &why) {
         writer.step(StepKind::Drain, server.key(), why, OnFailure::ChooseAnother, c.policy.drainTimeout).text =
             receivedGtidsOf(server);
     };
@@ -467,7 +467,7 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
     if (hasSkipped(*c.successor))
         plan.unknownLoss = skippedText(*c.successor);
     if (hasOtherFiltersThanMaster(c.cluster, *c.successor))
-        plan.unknownLoss = QStringLiteral("%1 lacks the data that its replication filters leave out (%2)")
+        plan.unknownLoss = Phrase(u"%1 lacks the data that its replication filters leave out (%2)")
                                .arg(c.successor->key().toString(), c.successor->instance.replication.filters);
 
     PlanWriter writer(plan);
@@ -532,7 +532,7 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
     const ServerPtr server = cluster.find(failed);
     if (!server)
         return Error{ErrorCode::NotFound,
-                     QStringLiteral("%1 is not known in cluster %2").arg(failed.toString(), cluster.name)};
+                     Phrase(u"%1 is not known in cluster %2").arg(failed.toString(), cluster.name)};
     FailoverTerms terms = ordered;
     const ServerPtr other = coMasterOf(cluster, *server);
     // A co-master that takes writes already must take over, so that it stays the only writer.

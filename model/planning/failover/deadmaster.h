@@ -40,7 +40,7 @@ struct FailoverTerms {
 struct Candidate {
     ServerPtr server;
     bool eligible = false;
-    QString why;        ///< why eligible and in this place, or what vetoes it
+    Phrase why;         ///< why eligible and in this place, or what vetoes it
     qint64 missing = 0; ///< transactions it lacks that some other replica has received
     ServerPtr donor;    ///< the replica from which it can fetch them; null when none can give any
     qint64 lost = 0;    ///< those that no replica can give it: lost if it takes over

@@ -19,11 +19,11 @@ Status checkOldLoss(const FailoverCase &c)
     if (c.more.old == 0)
         return Done{};
     const Replication &link = c.successor->instance.replication;
-    const QString receiver = link.lastIoErrno == 0
-        ? QString()
-        : QStringLiteral(" Its IO thread had error %1: %2.").arg(QString::number(link.lastIoErrno), link.lastIoError);
-    const QString size = c.received.counting == GtidUse::None ? QStringLiteral("a part of the binary log")
-                                                              : transactionsText(c.more.old);
+    const Phrase receiver = link.lastIoErrno == 0
+        ? Phrase()
+        : Phrase(u" Its IO thread had error %1: %2.").arg(QString::number(link.lastIoErrno), link.lastIoError);
+    const Phrase size =
+        c.received.counting == GtidUse::None ? Phrase(u"a part of the binary log") : transactionsText(c.more.old);
     if (c.more.age == Duration::zero())
         return cannotPlan(
             u"would-lose",
@@ -49,7 +49,7 @@ Status checkLossLimit(const FailoverCase &c)
                                          "MaxLostTransactions allows (%3). %4"),
                           {c.successor->key().toString(), transactionsText(lost),
                            QString::number(c.policy.mostLostTransactions),
-                           QStringLiteral("To accept it: recover -i %1").arg(c.failed->key().toString())});
+                           Phrase(u"To accept it: recover -i %1").arg(c.failed->key().toString())});
     return Done{};
 }
 
@@ -60,7 +60,7 @@ Status checkHolders(const FailoverCase &c)
     if (c.policy.mostLostTransactions > 0 || c.terms.lessons.askedForLogs.value(c.successor->key()))
         return Done{};
     const QString master = c.failed->key().toString();
-    const QString remedy = QStringLiteral("To accept it: recover -i %1").arg(master);
+    const Phrase remedy = Phrase(u"To accept it: recover -i %1").arg(master);
     if (c.policy.mostLostTransactions == 0 && c.last.mayBeOnNoReplica && !c.last.discarded.isEmpty())
         return cannotPlan(u"holders-restarted",
                           QStringLiteral("what %1 acknowledged last may have been lost in the restart of %2 "
@@ -83,7 +83,7 @@ Status checkHolders(const FailoverCase &c)
 
 Status checkProof(const FailoverCase &c)
 {
-    const QString why = whyUnproven(c);
+    const Phrase why = whyUnproven(c);
     if (why.isEmpty())
         return Done{};
     return cannotPlan(
@@ -95,7 +95,7 @@ Status checkProof(const FailoverCase &c)
 
 } // namespace
 
-QString whyUnproven(const FailoverCase &c)
+Phrase whyUnproven(const FailoverCase &c)
 {
     if (!c.last.doubt.isEmpty())
         return c.last.doubt;
@@ -105,14 +105,14 @@ QString whyUnproven(const FailoverCase &c)
     }
     const QString successor = c.successor->key().toString();
     if (c.received.counting != c.last.needed.counting)
-        return u"%1 does not replicate by GTID"_s.arg(successor);
+        return Phrase(u"%1 does not replicate by GTID").arg(successor);
     if (countMissing(c.received, c.last.needed) > 0)
-        return u"%1 cannot get %2, which another replica has received"_s.arg(
-            successor, describeMissing(c.received, c.last.needed));
+        return Phrase(u"%1 cannot get %2, which another replica has received")
+            .arg(successor, describeMissing(c.received, c.last.needed));
     // MariaDB also reports commits that wait for an acknowledgement. MySQL reports only those that clients can see.
     if (c.more.transactions > 0 && !c.failed->instance.version.isMariaDb())
-        return u"%1 lacks %2 that %3 had committed"_s.arg(successor, transactionsText(c.more.transactions),
-                                                          c.failed->key().toString());
+        return Phrase(u"%1 lacks %2 that %3 had committed")
+            .arg(successor, transactionsText(c.more.transactions), c.failed->key().toString());
     return {};
 }
 

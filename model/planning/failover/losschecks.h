@@ -7,7 +7,7 @@
 namespace baton {
 
 /// Under a durability policy: why it is not proven that the new master gets every acknowledged commit; empty if it is.
-QString whyUnproven(const FailoverCase &failover);
+Phrase whyUnproven(const FailoverCase &failover);
 
 /// The refusals of a failover because of lost writes. None applies if an operator accepts the loss.
 Status checkLoss(const FailoverCase &failover);

@@ -11,7 +11,7 @@ namespace baton {
 struct LossEstimate {
     qint64 transactions = 0;         ///< by its last answer; without GTID 1 stands for "some"
     qint64 old = 0;                  ///< those of them that it had some seconds before that already
-    QString which;                   ///< the old ones, in words
+    Phrase which;                    ///< the old ones, in words
     Duration age = Duration::zero(); ///< how long before its last answer it had the old ones, at least
 
     /// `successor`: what it has received, and what it can fetch from other replicas. If the master has not answered in this process, all

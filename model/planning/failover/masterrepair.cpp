@@ -24,8 +24,7 @@ Result<ServerPtr> masterToRepair(const Cluster &cluster, const InstanceKey &key)
 {
     const ServerPtr master = cluster.find(key);
     if (!master)
-        return Error{ErrorCode::NotFound,
-                     QStringLiteral("%1 is not known in cluster %2").arg(key.toString(), cluster.name)};
+        return Error{ErrorCode::NotFound, Phrase(u"%1 is not known in cluster %2").arg(key.toString(), cluster.name)};
     BATON_CHECK(answersNow(*master));
     return master;
 }
@@ -262,7 +261,7 @@ Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &m
     plan.oldMaster = plan.successor = master;
     plan.successorAlias = server->instance.alias;
     plan.peers = peersOf(cluster, master);
-    if (const QString why = whyLossIsHidden(cluster, *server); !why.isEmpty())
+    if (const Phrase why = whyLossIsHidden(cluster, *server); !why.isEmpty())
         plan.unknownLoss = why;
     PlanWriter writer(plan);
     if (phase == PlanPhase::Whole) {
@@ -283,7 +282,7 @@ Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &m
     writer.finalHooks();
     nameManagedMasters(plan, [&cluster](const InstanceKey &key) { return cluster.find(key); });
     enforceSemiSync(plan, cluster, policy);
-    plan.summary = QStringLiteral("Make %1 writable again: it is the master and read-only.").arg(master.toString());
+    plan.summary = Phrase(u"Make %1 writable again: it is the master and read-only.").arg(master.toString());
     return plan;
 }
 
@@ -324,9 +323,8 @@ Result<Plan> planSemiSync(const Cluster &cluster, const InstanceKey &master, con
                           {master.toString()});
     writer.finalHooks(true);
     writer.dropEmptyStages();
-    plan.summary =
-        QStringLiteral("Let %1 get the %2 acknowledgements that it waits for; begin to acknowledge: %3; end: %4.")
-            .arg(master.toString(), QString::number(needed), namesOrNone(on), namesOrNone(off));
+    plan.summary = Phrase(u"Let %1 get the %2 acknowledgements that it waits for; begin to acknowledge: %3; end: %4.")
+                       .arg(master.toString(), QString::number(needed), namesOrNone(on), namesOrNone(off));
     return plan;
 }
 

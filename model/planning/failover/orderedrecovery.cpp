@@ -31,15 +31,14 @@ Status looksDead(const FleetSnapshot &fleet, const Server &server)
 {
     const QString name = server.key().toString();
     if (answersNow(server).ok())
-        return Error{
-            ErrorCode::NotFound,
-            server.instance.isReplica()
-                ? QStringLiteral("%1 responds, so there is nothing to recover from; to give its replicas another "
-                                 "master: relocate-replicas -i %1 -d HOST:PORT")
-                      .arg(name)
-                : QStringLiteral("%1 responds, so there is nothing to recover from; to replace it: %2 -i %1")
-                      .arg(name, kSwitchAutoCommand),
-            0};
+        return Error{ErrorCode::NotFound,
+                     server.instance.isReplica()
+                         ? Phrase(u"%1 responds, so there is nothing to recover from; to give its replicas another "
+                                  "master: relocate-replicas -i %1 -d HOST:PORT")
+                               .arg(name)
+                         : Phrase(u"%1 responds, so there is nothing to recover from; to replace it: %2 -i %1")
+                               .arg(name, kSwitchAutoCommand),
+                     0};
     const QStringList connected = connectedTo(fleet, server.key());
     if (connected.isEmpty())
         return Done{};

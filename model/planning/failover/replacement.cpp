@@ -113,14 +113,14 @@ Result<ServerPtr> candidateReplica(const FleetSnapshot &fleet, const InstanceKey
     const ClusterPtr cluster = fleet.clusterOf(master);
     const QList<Candidate> ranked = cluster ? rankCandidates(*cluster, master, policy) : QList<Candidate>();
     if (ranked.isEmpty())
-        return Error{ErrorCode::NotFound, QStringLiteral("No replicas found for %1").arg(master.toString())};
+        return Error{ErrorCode::NotFound, Phrase(u"No replicas found for %1").arg(master.toString())};
     if (ranked.first().eligible)
         return ranked.first().server;
-    QStringList reasons;
+    Phrases reasons;
     for (const Candidate &candidate : ranked)
-        reasons << QStringLiteral("%1: %2").arg(candidate.server->key().toString(), candidate.why);
+        reasons << Phrase(u"%1: %2").arg(candidate.server->key().toString(), candidate.why);
     return Error{ErrorCode::NotFound,
-                 QStringLiteral("No replica of %1 may be promoted. %2").arg(master.toString(), reasons.join(u"; "))};
+                 Phrase(u"No replica of %1 may be promoted. %2").arg(master.toString(), reasons.join(u"; "))};
 }
 
 Result<ServerPtr> suggestReplacement(const FleetSnapshot &fleet, const InstanceKey &dead, const InstanceKey &promoted,
@@ -129,7 +129,7 @@ Result<ServerPtr> suggestReplacement(const FleetSnapshot &fleet, const InstanceK
     const ServerPtr server = fleet.find(promoted);
     const ClusterPtr cluster = fleet.clusterOf(promoted);
     if (!server || !cluster)
-        return Error{ErrorCode::NotFound, QStringLiteral("Instance not found: %1").arg(promoted.toString())};
+        return Error{ErrorCode::NotFound, Phrase(u"Instance not found: %1").arg(promoted.toString())};
     const ServerPtr failed = fleet.find(dead);
     const ServerPtr better = Choice(*cluster, failed.get(), *server, policy).best();
     return better ? better : server;

@@ -11,24 +11,23 @@ namespace baton {
 namespace {
 
 /// Why the channel of a multi-source replica cannot be pointed to the successor; empty when it can, and for replicas with one master.
-QString channelObstacle(const Instance &replica, const FailoverCase &c)
+Phrase channelObstacle(const Instance &replica, const FailoverCase &c)
 {
     if (!replica.isMultiSource())
         return {};
     const QString channel = describeChannel(replica.replication);
     if (countingOf(replica) == GtidUse::None && !replica.version.isMariaDb() && !c.policy.pseudoGtid)
-        return QStringLiteral(
-                   "%1 replicates without GTID, so its position below %2 is not known; point it there by hand")
+        return Phrase(u"%1 replicates without GTID, so its position below %2 is not known; point it there by hand")
             .arg(channel, c.successor->key().toString());
-    if (const QString left = leftOutObstacle(replica, c.successor->instance); !left.isEmpty())
+    if (const Phrase left = leftOutObstacle(replica, c.successor->instance); !left.isEmpty())
         return left;
     QList<const Instance *> tree{&c.failed->instance};
     for (const ServerPtr &sibling : c.replicas) {
         if (!sibling->instance.isMultiSource())
             tree << &sibling->instance;
     }
-    const QString shared = sharedDomain(replica, tree);
-    return shared.isEmpty() ? QString() : QStringLiteral("%1 cannot continue by GTID: %2").arg(channel, shared);
+    const Phrase shared = sharedDomain(replica, tree);
+    return shared.isEmpty() ? Phrase() : Phrase(u"%1 cannot continue by GTID: %2").arg(channel, shared);
 }
 
 /// How many transactions a sibling has received and the successor will not have. A replica that uses coordinates does not report the GTIDs
@@ -54,25 +53,24 @@ bool countAlike(const Instance &sibling, const Received &received, const Failove
 }
 
 /// Why this reachable sibling cannot follow the successor; empty when it can.
-QString lossReason(const Server &sibling, const Received &received, const FailoverCase &c)
+Phrase lossReason(const Server &sibling, const Received &received, const FailoverCase &c)
 {
     const QString successor = c.successor->key().toString();
     const Instance &instance = sibling.instance;
-    if (const QString obstacle = channelObstacle(instance, c); !obstacle.isEmpty())
+    if (const Phrase obstacle = channelObstacle(instance, c); !obstacle.isEmpty())
         return obstacle;
     if (!countAlike(instance, received, c))
-        return QStringLiteral("it does not replicate by the GTIDs that %1 uses").arg(successor);
+        return Phrase(u"it does not replicate by the GTIDs that %1 uses").arg(successor);
     if (const Status can = canFollow(sibling, *c.successor, c.policy); !can.ok())
         return can.error().message;
     if (const qint64 extra = countExtra(instance, received, c); extra > 0 && !keepsMore(sibling, c))
-        return QStringLiteral("it has received %1 that %2 lacks: %3; its IO thread is stopped, and it keeps them")
+        return Phrase(u"it has received %1 that %2 lacks: %3; its IO thread is stopped, and it keeps them")
             .arg(transactionsText(extra), successor, describeMissing(c.received, received));
     if (const qint64 gone = goneFrom(c.successor->instance, instance); gone > 0)
-        return QStringLiteral("%1 has purged %2 that it has not applied").arg(successor, transactionsText(gone));
+        return Phrase(u"%1 has purged %2 that it has not applied").arg(successor, transactionsText(gone));
     const bool asksByOwnLog = sibling.instance.replication.usingGtid.compare(u"Current_Pos", Qt::CaseInsensitive) == 0;
     if (received.counting == GtidUse::MariaDb && received.errant > 0 && asksByOwnLog)
-        return QStringLiteral("it has %1 of its own and replicates by Current_Pos")
-            .arg(transactionsText(received.errant));
+        return Phrase(u"it has %1 of its own and replicates by Current_Pos").arg(transactionsText(received.errant));
     return {};
 }
 
@@ -92,21 +90,22 @@ ReplicaAccount accountOf(const Candidate &candidate, int rank, const FailoverCas
     }
     const Received received = receivedBy(replica, c.replicas, c.failed.get());
     account.missing = countMissing(received, c.received);
-    if (const QString reason = lossReason(replica, received, c); !reason.isEmpty()) {
+    if (const Phrase reason = lossReason(replica, received, c); !reason.isEmpty()) {
         account.fate = ReplicaFate::Lost;
         account.why = reason;
         return account;
     }
     if (replica.instance.isMultiSource())
-        account.why += QStringLiteral("; of its channels only %1 goes on below %2")
-                           .arg(describeChannel(replica.instance.replication), c.successor->key().toString());
+        account.why =
+            account.why.then(Phrase(u"of its channels only %1 goes on below %2")
+                                 .arg(describeChannel(replica.instance.replication), c.successor->key().toString()));
     if (keepsMore(replica, c))
-        account.why += QStringLiteral("; it keeps %1 that %2 lacks: %3")
-                           .arg(transactionsText(countMissing(c.received, received)), c.successor->key().toString(),
-                                describeMissing(c.received, received));
+        account.why = account.why.then(Phrase(u"it keeps %1 that %2 lacks: %3")
+                                           .arg(transactionsText(countMissing(c.received, received)),
+                                                c.successor->key().toString(), describeMissing(c.received, received)));
     if (threadsOf(replica.key(), c) != Threads::Both) {
-        account.why += QStringLiteral("; it is pointed to %1 and what was stopped is not started")
-                           .arg(c.successor->key().toString());
+        account.why = account.why.then(
+            Phrase(u"it is pointed to %1 and what was stopped is not started").arg(c.successor->key().toString()));
     }
     return account;
 }
@@ -143,7 +142,7 @@ QString lostDelayOf(const InstanceKey &replica, const FailoverCase &failover)
     return now && delay > now->instance.replication.sqlDelay ? QString::number(delay) : QString();
 }
 
-QString feedObstacle(const FailoverCase &failover)
+Phrase feedObstacle(const FailoverCase &failover)
 {
     const Instance &failed = failover.failed->instance;
     const Replication &link = failed.replication;
@@ -151,34 +150,33 @@ QString feedObstacle(const FailoverCase &failover)
     const bool showsAll =
         failed.version.isMariaDb() ? failed.version.isAtLeast(10, 11) : failed.version.isAtLeast(5, 7);
     if (link.hasFilters)
-        return QStringLiteral("%1 left out a part of it%2")
+        return Phrase(u"%1 left out a part of it%2")
             .arg(failed.key.toString(), link.filters.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(link.filters));
     if (failover.successor->instance.replication.hasFilters)
-        return QStringLiteral("%1 has replication filters of its own").arg(failover.successor->key().toString());
-    return showsAll ? QString()
-                    : QStringLiteral("%1 does not report whether it renamed schemas (replicate-rewrite-db)")
-                          .arg(failed.key.toString());
+        return Phrase(u"%1 has replication filters of its own").arg(failover.successor->key().toString());
+    return showsAll
+        ? Phrase()
+        : Phrase(u"%1 does not report whether it renamed schemas (replicate-rewrite-db)").arg(failed.key.toString());
 }
 
-QStringList feedsLeftToPeople(const FailoverCase &failover)
+Phrases feedsLeftToPeople(const FailoverCase &failover)
 {
     const Instance &failed = failover.failed->instance;
     const QString successor = failover.successor->key().toString();
-    const QString how = failed.version.isMariaDb()
-        ? QStringLiteral("SET GLOBAL replicate_…, CHANGE MASTER TO MASTER_HOST='%1', MASTER_PORT=%2, …")
-        : QStringLiteral(
-            "CHANGE REPLICATION FILTER …, CHANGE REPLICATION SOURCE TO SOURCE_HOST='%1', SOURCE_PORT=%2, …");
-    QStringList left;
-    const auto leave = [&](const InstanceKey &feeder, const QString &why) {
+    const Phrase how = failed.version.isMariaDb()
+        ? Phrase(u"SET GLOBAL replicate_…, CHANGE MASTER TO MASTER_HOST='%1', MASTER_PORT=%2, …")
+        : Phrase(u"CHANGE REPLICATION FILTER …, CHANGE REPLICATION SOURCE TO SOURCE_HOST='%1', SOURCE_PORT=%2, …");
+    Phrases left;
+    const auto leave = [&](const InstanceKey &feeder, const Phrase &why) {
         left
-            << QStringLiteral(
-                   "%1 does not go on replicating from %2, as %3 did: %4. Set that up by hand, with the filters that %3 "
+            << Phrase(
+                   u"%1 does not go on replicating from %2, as %3 did: %4. Set that up by hand, with the filters that %3 "
                    "had: %5")
                    .arg(successor, feeder.toString(), failed.key.toString(), why,
                         how.arg(feeder.host).arg(feeder.port));
     };
     const InstanceKey feeder = feederOf(failover.cluster, *failover.failed);
-    if (const QString why = feeder.isValid() ? feedObstacle(failover) : QString(); !why.isEmpty())
+    if (const Phrase why = feeder.isValid() ? feedObstacle(failover) : Phrase(); !why.isEmpty())
         leave(feeder, why);
     for (const Replication &link : failed.otherChannels) {
         if (!failover.cluster.find(link.master))

@@ -46,11 +46,11 @@ QString lostDelayOf(const InstanceKey &replica, const FailoverCase &failover);
 
 /// Why the successor must not replicate from the failed master's own master outside the cluster: the filters of the two may differ, so
 /// that they would not get the same data. Empty when it may.
-QString feedObstacle(const FailoverCase &failover);
+Phrase feedObstacle(const FailoverCase &failover);
 
 /// A warning for each master outside the cluster that the failed master replicated from and its successor will not: why, and how an
 /// operator can set that up.
-QStringList feedsLeftToPeople(const FailoverCase &failover);
+Phrases feedsLeftToPeople(const FailoverCase &failover);
 
 /// What becomes of every replica of the failed master, in the order of the candidates; none is left out.
 QList<ReplicaAccount> accountReplicas(const FailoverCase &failover);

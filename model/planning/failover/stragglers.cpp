@@ -48,8 +48,8 @@ Status mayFollow(const Server &replica, const Server &master, bool wasReplaced)
     const bool isProof = own && !replica.instance.version.isMariaDb();
     if (wasReplaced && !isProof)
         return Error{ErrorCode::Conflict,
-                     QStringLiteral("%1 was promoted and replaced itself. If it has nothing of its own: "
-                                    "detach-replica -i %1, then rejoin -i %1")
+                     Phrase(u"%1 was promoted and replaced itself. If it has nothing of its own: "
+                            "detach-replica -i %1, then rejoin -i %1")
                          .arg(replica.key().toString()),
                      0};
     if (!own || own->count == 0)
@@ -57,12 +57,12 @@ Status mayFollow(const Server &replica, const Server &master, bool wasReplaced)
     return Error{
         ErrorCode::Conflict,
         (replica.instance.supportsMySqlGtid()
-             ? QStringLiteral(
-                 "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether "
+             ? Phrase(
+                 u"%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether "
                  "it can save them: rebuild -i %1; or, if their changes may stay on %1 "
                  "alone: gtid-errant-inject-empty -i %1")
-             : QStringLiteral(
-                 "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether it can save them: rebuild -i %1"))
+             : Phrase(
+                 u"%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether it can save them: rebuild -i %1"))
             .arg(replica.key().toString(), master.key().toString(), QString::number(own->count), own->gtids),
         0};
 }

@@ -3,7 +3,6 @@
 #include "model/planning/plan/plan.h"
 
 #include "model/planning/plan/planwords.h"
-#include "model/text/placeholders.h"
 
 #include <QCryptographicHash>
 #include <algorithm>
@@ -103,9 +102,9 @@ QString Plan::hash() const
     return QString::fromLatin1(QCryptographicHash::hash(decision, QCryptographicHash::Sha256).toHex());
 }
 
-Error cannotPlan(QStringView code, const QString &pattern, const QStringList &args)
+Error cannotPlan(QStringView code, const QString &pattern, const Phrases &args)
 {
-    return {ErrorCode::Conflict, withArguments(pattern, args), 0, {code.toString(), args}};
+    return {ErrorCode::Conflict, {pattern, args}, 0, {code, args}};
 }
 
 void Plan::warn(const Error &refusal)
@@ -114,14 +113,14 @@ void Plan::warn(const Error &refusal)
     warningReasons.insert(refusal.message, refusal.reason);
 }
 
-void Plan::warn(QStringView code, const QString &pattern, const QStringList &args)
+void Plan::warn(QStringView code, const QString &pattern, const Phrases &args)
 {
     warn(cannotPlan(code, pattern, args));
 }
 
-void Plan::warnOfEach(QStringView code, const QStringList &texts)
+void Plan::warnOfEach(QStringView code, const Phrases &texts)
 {
-    for (const QString &text : texts)
+    for (const Phrase &text : texts)
         warn(code, QStringLiteral("%1"), {text});
 }
 

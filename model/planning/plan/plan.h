@@ -114,7 +114,7 @@ struct Step {
     /// Depends on `kind`: see there. Besides: the GTIDs that the target was seen to have received (Drain), the delay that it has lost, if
     /// any (PointTo), the reason (BeginDowntime).
     QString text;
-    QString why; ///< one sentence
+    Phrase why; ///< one sentence
     Duration budget = 5s;
     OnFailure onFailure = OnFailure::Abort;
     Threads starts = Threads::Both; ///< PointTo: threads that an operator had stopped stay stopped
@@ -142,7 +142,7 @@ struct ReplicaAccount {
     InstanceKey key;
     ReplicaFate fate = ReplicaFate::Reattached;
     int rank = 0;       ///< place among the candidates from 1; 0 when it cannot be one
-    QString why;        ///< the reason for its place or its loss
+    Phrase why;         ///< the reason for its place or its loss
     qint64 missing = 0; ///< transactions it has not received that the successor has
 };
 QString toString(ReplicaFate fate);
@@ -160,7 +160,7 @@ enum class MoveMethod {
 QString toString(MoveMethod method);
 struct MethodNotChosen {
     MoveMethod method = MoveMethod::None;
-    QString why;
+    Phrase why;
     friend bool operator==(const MethodNotChosen &, const MethodNotChosen &) = default;
 };
 
@@ -197,18 +197,18 @@ struct Plan {
     QString clusterName;
     InstanceKey oldMaster; ///< the failed one, or the one that hands over
     InstanceKey successor; ///< the server that takes over
-    QString summary;       ///< one sentence
+    Phrase summary;        ///< one sentence
     QList<Stage> stages;
     QList<ReplicaAccount> replicas;
     /// How many transactions the successor is known to lack for good: received by a replica that cannot hand them on, or written by the
     /// master before it last answered. Later ones are unknown until the old master is back.
     qint64 knownLoss = 0;
-    QStringList warnings;
-    QHash<QString, ReasonCode> warningReasons{}; ///< by warning; not stored
+    Phrases warnings;
+    QHash<QString, Phrase> warningReasons{}; ///< by warning; not stored
     bool leavesDetached = false; ///< of a preview: a server cannot be attached, for want of an account; not stored
     bool deletesUnsaved = false; ///< of a rebuild's preview: the server's own transactions cannot be saved; not stored
     /// Why more than `knownLoss` may be lost; empty when that is ruled out. std::nullopt: the plan makes no statement about loss.
-    std::optional<QString> unknownLoss{};
+    std::optional<Phrase> unknownLoss{};
     QString successorAlias{}; ///< from DetectInstanceAliasQuery
     QList<Peer> peers{};
     /// The masters with a durability policy whose records the steps may concern, including a new one.
@@ -235,9 +235,9 @@ struct Plan {
     bool isSwitch() const { return isChange() && successor.isValid(); }
 
     /// Adds a warning. The parameters are those of cannotPlan().
-    void warn(QStringView code, const QString &pattern, const QStringList &args = {});
+    void warn(QStringView code, const QString &pattern, const Phrases &args = {});
     /// Each text is the only argument of its warning.
-    void warnOfEach(QStringView code, const QStringList &texts);
+    void warnOfEach(QStringView code, const Phrases &texts);
     /// For a refusal that does not stop this plan.
     void warn(const Error &refusal);
 
@@ -264,7 +264,7 @@ struct Lessons {
 };
 
 /// The error that says why there is no plan. Programs get `code` and `args`; people get `pattern`, in which %1 is the first argument.
-Error cannotPlan(QStringView code, const QString &pattern, const QStringList &args = {});
+Error cannotPlan(QStringView code, const QString &pattern, const Phrases &args = {});
 
 QJsonObject toJson(const Plan &plan);
 Result<Plan> planFromJson(const QJsonObject &json);

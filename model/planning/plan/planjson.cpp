@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/base/jsonarray.h"
+#include "model/base/phrasejson.h"
 #include "model/planning/plan/plan.h"
 #include "model/planning/plan/planwords.h"
 
@@ -39,10 +40,10 @@ QJsonObject stepJson(const Step &step)
         {QStringLiteral("other"), keyJson(step.other)},
         {QStringLiteral("hooks"), step.hooks},
         {QStringLiteral("text"), step.text},
-        {QStringLiteral("why"), step.why},
         {QStringLiteral("budgetMicroseconds"), qint64(step.budget.count())},
         {QStringLiteral("onFailure"), wordFor(kOnFailures, step.onFailure)},
     };
+    insertPhrase(json, QStringLiteral("why"), step.why);
     if (step.starts != Threads::Both)
         json.insert(QStringLiteral("starts"), wordFor(kThreads, step.starts));
     if (step.by.isValid())
@@ -64,11 +65,14 @@ QJsonObject stageJson(const Stage &stage)
 
 QJsonObject replicaJson(const ReplicaAccount &replica)
 {
-    return {
-        {QStringLiteral("key"), keyJson(replica.key)}, {QStringLiteral("fate"), toString(replica.fate)},
-        {QStringLiteral("rank"), replica.rank},        {QStringLiteral("why"), replica.why},
+    QJsonObject json{
+        {QStringLiteral("key"), keyJson(replica.key)},
+        {QStringLiteral("fate"), toString(replica.fate)},
+        {QStringLiteral("rank"), replica.rank},
         {QStringLiteral("missing"), replica.missing},
     };
+    insertPhrase(json, QStringLiteral("why"), replica.why);
+    return json;
 }
 
 Result<Step> stepFrom(const QJsonObject &json)
@@ -86,7 +90,7 @@ Result<Step> stepFrom(const QJsonObject &json)
     step.other = keyFrom(json.value(u"other"));
     step.hooks = json.value(u"hooks").toString();
     step.text = json.value(u"text").toString();
-    step.why = json.value(u"why").toString();
+    step.why = phraseIn(json, QStringLiteral("why"));
     step.budget = Duration(json.value(u"budgetMicroseconds").toInteger());
     step.onFailure = *onFailure;
     step.starts = valueFor(kThreads, json.value(u"starts").toString()).value_or(Threads::Both);
@@ -115,7 +119,7 @@ Result<ReplicaAccount> replicaFrom(const QJsonObject &json)
     if (!fate)
         return badPlan(QStringLiteral("unknown fate \"%1\"").arg(json.value(u"fate").toString()));
     return ReplicaAccount{keyFrom(json.value(u"key")), *fate, json.value(u"rank").toInt(),
-                          json.value(u"why").toString(), json.value(u"missing").toInteger()};
+                          phraseIn(json, QStringLiteral("why")), json.value(u"missing").toInteger()};
 }
 
 /// The fields that only plans for a ChangeOrder have.
@@ -131,10 +135,11 @@ void addOrder(QJsonObject &json, const Plan &plan)
                                        {QStringLiteral("to"), keyJson(move.to)}};
                 }));
     json.insert(QStringLiteral("method"), toString(plan.method));
-    json.insert(
-        QStringLiteral("otherMethods"), arrayOf(plan.otherMethods, [](const MethodNotChosen &other) {
-            return QJsonObject{{QStringLiteral("method"), toString(other.method)}, {QStringLiteral("why"), other.why}};
-        }));
+    json.insert(QStringLiteral("otherMethods"), arrayOf(plan.otherMethods, [](const MethodNotChosen &other) {
+                    QJsonObject one{{QStringLiteral("method"), toString(other.method)}};
+                    insertPhrase(one, QStringLiteral("why"), other.why);
+                    return one;
+                }));
     json.insert(QStringLiteral("stays"), arrayOf(plan.stays, keyJson));
     if (plan.outage)
         json.insert(QStringLiteral("outageMicroseconds"), qint64(plan.outage->count()));
@@ -148,7 +153,8 @@ void readOrder(const QJsonObject &json, Plan &plan)
     plan.method = valueFor(kMoveMethods, json.value(u"method").toString()).value_or(MoveMethod::None);
     for (const QJsonValue item : json.value(u"otherMethods").toArray()) {
         plan.otherMethods << MethodNotChosen{
-            valueFor(kMoveMethods, item[u"method"].toString()).value_or(MoveMethod::None), item[u"why"].toString()};
+            valueFor(kMoveMethods, item[u"method"].toString()).value_or(MoveMethod::None),
+            phraseIn(item, QStringLiteral("why"))};
     }
     for (const QJsonValue item : json.value(u"stays").toArray())
         plan.stays << keyFrom(item);
@@ -166,16 +172,16 @@ QJsonObject toJson(const Plan &plan)
         {QStringLiteral("clusterName"), plan.clusterName},
         {QStringLiteral("failed"), keyJson(plan.oldMaster)},
         {QStringLiteral("successor"), keyJson(plan.successor)},
-        {QStringLiteral("summary"), plan.summary},
         {QStringLiteral("stages"), arrayOf(plan.stages, stageJson)},
         {QStringLiteral("replicas"), arrayOf(plan.replicas, replicaJson)},
         {QStringLiteral("knownLoss"), plan.knownLoss},
-        {QStringLiteral("warnings"), QJsonArray::fromStringList(plan.warnings)},
         {QStringLiteral("hash"), plan.hash()},
     };
+    insertPhrase(json, QStringLiteral("summary"), plan.summary);
+    insertPhrases(json, QStringLiteral("warnings"), plan.warnings);
     addOrder(json, plan);
     if (plan.unknownLoss)
-        json.insert(QStringLiteral("unknownLoss"), *plan.unknownLoss);
+        insertPhrase(json, QStringLiteral("unknownLoss"), *plan.unknownLoss);
     if (!plan.peers.isEmpty())
         json.insert(QStringLiteral("peers"), arrayOf(plan.peers, [](const Peer &peer) {
                         return QJsonObject{{QStringLiteral("key"), keyJson(peer.key)},
@@ -217,10 +223,10 @@ Result<Plan> planFromJson(const QJsonObject &json)
     plan.oldMaster = keyFrom(json.value(u"failed"));
     plan.successor = keyFrom(json.value(u"successor"));
     plan.successorAlias = json.value(u"successorAlias").toString();
-    plan.summary = json.value(u"summary").toString();
+    plan.summary = phraseIn(json, QStringLiteral("summary"));
     plan.knownLoss = json.value(u"knownLoss").toInteger();
     if (json.value(u"unknownLoss").isString())
-        plan.unknownLoss = json.value(u"unknownLoss").toString();
+        plan.unknownLoss = phraseIn(json, QStringLiteral("unknownLoss"));
     readOrder(json, plan);
     for (const QJsonValue item : json.value(u"managedMasters").toArray())
         plan.managedMasters << keyFrom(item);
@@ -235,8 +241,7 @@ Result<Plan> planFromJson(const QJsonObject &json)
         BATON_TRY(replica, replicaFrom(item.toObject()));
         plan.replicas << replica;
     }
-    for (const QJsonValue item : json.value(u"warnings").toArray())
-        plan.warnings << item.toString();
+    plan.warnings = phrasesIn(json, QStringLiteral("warnings"));
     return plan;
 }
 

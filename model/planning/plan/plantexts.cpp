@@ -92,9 +92,9 @@ void addWarnings(Plan &plan, const FailoverCase &c)
     }
 }
 
-QString summaryOf(const Plan &plan)
+Phrase summaryOf(const Plan &plan)
 {
-    return QStringLiteral("Promote %1 in place of %2; replicas repointed: %3, replicas lost: %4.")
+    return Phrase(u"Promote %1 in place of %2; replicas repointed: %3, replicas lost: %4.")
         .arg(plan.successor.toString(), plan.oldMaster.toString())
         .arg(keysWith(plan, ReplicaFate::Reattached).size())
         .arg(keysWith(plan, ReplicaFate::Lost).size());

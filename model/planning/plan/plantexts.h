@@ -17,6 +17,6 @@ bool keepsSemiSync(const Plan &plan, const FailoverCase &c);
 void addWarnings(Plan &plan, const FailoverCase &c);
 
 /// The plan in one sentence.
-QString summaryOf(const Plan &plan);
+Phrase summaryOf(const Plan &plan);
 
 } // namespace baton

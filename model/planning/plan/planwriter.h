@@ -36,13 +36,13 @@ public:
     {
         m_plan.stages << Stage{title, {}, pointOfNoReturn, m_forecast};
     }
-    Step &step(StepKind kind, const InstanceKey &target, const QString &why, OnFailure onFailure,
+    Step &step(StepKind kind, const InstanceKey &target, const Phrase &why, OnFailure onFailure,
                Duration budget = kChangeBudget)
     {
         m_plan.stages.last().steps << Step{++m_lastId, kind, target, {}, {}, {}, why, budget, onFailure};
         return m_plan.stages.last().steps.last();
     }
-    void hooks(const QString &list, const QString &why, OnFailure onFailure)
+    void hooks(const QString &list, const Phrase &why, OnFailure onFailure)
     {
         constexpr Duration kHookBudget = 60s;
         step(StepKind::RunHooks, {}, why, onFailure, kHookBudget).hooks = list;
@@ -63,7 +63,7 @@ public:
     }
 
     /// Adds a checkpoint: all servers concerned are probed there, and what follows is planned again.
-    void lookAgain(const QString &why)
+    void lookAgain(const Phrase &why)
     {
         stage(QStringLiteral("Check again"));
         step(StepKind::Checkpoint, {}, why, OnFailure::Abort, kStopBudget);

@@ -280,7 +280,7 @@ Result<Plan> planRepair(const FleetSnapshot &known, const ChangeOrder &order, co
     BATON_TRY(server, writer.known(order.server));
     const std::optional<PendingRepair> due =
         isOfEarlierMaster(fleet, repair) ? remainderBelowNewMaster(fleet, repair, *server) : repair;
-    plan.summary = QStringLiteral("Finish what an earlier plan could not do on %1.").arg(server->key().toString());
+    plan.summary = Phrase(u"Finish what an earlier plan could not do on %1.").arg(server->key().toString());
     if (!due) {
         if (lacksGtidToLeave(fleet, repair, *server))
             BATON_CHECK(writeGtidToLeave({fleet, order, policy, server, {}, MethodsAllowed::Any, writer}, repair));
@@ -333,8 +333,8 @@ Result<Plan> planReconnect(const FleetSnapshot &fleet, const ChangeOrder &order,
     BATON_TRY(server, writer.known(order.server));
     BATON_CHECK(answersNow(*server));
     const Replication &link = server->instance.replication;
-    plan.summary = QStringLiteral("Restart the IO thread of %1, which is not connected to its source.")
-                       .arg(server->key().toString());
+    plan.summary =
+        Phrase(u"Restart the IO thread of %1, which is not connected to its source.").arg(server->key().toString());
     const ServerPtr source = masterOf(fleet, server->key());
     const bool isDead = source && hasDeadConnection(*server, *source);
     if (isDead) {
@@ -414,7 +414,7 @@ Status restartFromSource(const Change &change)
         .text = kResetsDamagedRelayLog;
     change.writer.plan().stays << source->key();
     change.writer.plan().summary =
-        QStringLiteral("Start the replication of %1, and reset its relay log if that is damaged.").arg(change.name());
+        Phrase(u"Start the replication of %1, and reset its relay log if that is damaged.").arg(change.name());
     return Done{};
 }
 

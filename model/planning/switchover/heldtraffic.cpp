@@ -38,8 +38,8 @@ Step holdStep(const Plan &plan, const QStringList &proxies, const Policy &policy
     step.budget = policy.holdDrainTimeout;
     step.text = policy.holdKillsSessions ? kKillsSessions.toString() : QString();
     step.why = (policy.holdKillsSessions
-                    ? QStringLiteral("Clients wait at %1. Sessions that are still open after %2 are killed.")
-                    : QStringLiteral("Clients wait at %1. Sessions that are still open after %2 cause a rollback."))
+                    ? Phrase(u"Clients wait at %1. Sessions that are still open after %2 are killed.")
+                    : Phrase(u"Clients wait at %1. Sessions that are still open after %2 cause a rollback."))
                    .arg(proxies.join(u", "), toHumanText(step.budget));
     return step;
 }
@@ -95,25 +95,27 @@ bool holdsTraffic(const Plan &plan)
     return stageWith(plan, StepKind::HoldTraffic) >= 0;
 }
 
-QStringList drainWarnings(const ProxyFacts &proxy)
+Phrases drainWarnings(const ProxyFacts &proxy)
 {
     if (!proxy.error.isEmpty())
-        return {u"traffic may not be held at %1: %2"_s.arg(proxy.name, proxy.error)};
-    QStringList warnings;
+        return {Phrase(u"traffic may not be held at %1: %2").arg(proxy.name, proxy.error)};
+    Phrases warnings;
     if (proxy.neverMultiplexes)
-        warnings << u"no session in %1 will drain, because mysql-multiplexing is off"_s.arg(proxy.name);
+        warnings << Phrase(u"no session in %1 will drain, because mysql-multiplexing is off").arg(proxy.name);
     else if (proxy.keepsAfterInsert)
-        warnings << u"sessions in %1 that have just inserted an AUTO_INCREMENT value will not drain, because of "
-                    "mysql-auto_increment_delay_multiplex (with 0 they do, but only a plain SELECT LAST_INSERT_ID() "
-                    "then returns the right id)"_s.arg(proxy.name);
+        warnings
+            << Phrase(u"sessions in %1 that have just inserted an AUTO_INCREMENT value will not drain, because of "
+                      "mysql-auto_increment_delay_multiplex (with 0 they do, but only a plain SELECT LAST_INSERT_ID() "
+                      "then returns the right id)")
+                   .arg(proxy.name);
     if (!proxy.lasting.isEmpty()) {
         constexpr qsizetype kShown = 3;
         const qsizetype more = proxy.lasting.size() - kShown;
-        warnings << (proxy.endsLasting ? u"these connections through %1 will be ended between transactions: %2"_s
-                                       : u"these sessions in %1 keep their connection, and may not drain: %2"_s)
+        warnings << (proxy.endsLasting ? Phrase(u"these connections through %1 will be ended between transactions: %2")
+                                       : Phrase(u"these sessions in %1 keep their connection, and may not drain: %2"))
                         .arg(proxy.name,
-                             proxy.lasting.mid(0, kShown).join(u"; ")
-                                 + (more > 0 ? u"; and %1 more"_s.arg(more) : QString()));
+                             Phrase(proxy.lasting.mid(0, kShown).join(u"; "))
+                                 .then(more > 0 ? Phrase(u"and %1 more").arg(more) : Phrase()));
     }
     return warnings;
 }

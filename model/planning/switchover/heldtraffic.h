@@ -21,7 +21,7 @@ Plan withHeldTraffic(Plan plan, const QStringList &proxies, const Policy &policy
 bool holdsTraffic(const Plan &plan);
 
 /// What will not drain at a proxy, and why.
-QStringList drainWarnings(const ProxyFacts &proxy);
+Phrases drainWarnings(const ProxyFacts &proxy);
 
 /// The settings that are missing for all proxies of the cluster to hold its traffic.
 QStringList missingForHold(const QString &alias, const Policy &policy);

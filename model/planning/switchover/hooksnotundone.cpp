@@ -7,9 +7,9 @@ namespace baton {
 /// Stored, and followed by the name of the list.
 static constexpr QStringView kHooksNotUndone = u"Baton cannot undo the hooks in ";
 
-QString hooksNotUndoneError(const StepRecord &record, const ReasonCode &failure)
+QString hooksNotUndoneError(const StepRecord &record, const Phrase &failure)
 {
-    const bool isVeto = record.state == StepState::Failed && failure.code == kFirstHookRefused;
+    const bool isVeto = record.state == StepState::Failed && failure.code() == kFirstHookRefused;
     const QString &list = record.step.hooks;
     const bool prepares = list == u"PreGracefulTakeoverProcesses" || list == u"PreFailoverProcesses";
     return prepares && !isVeto ? kHooksNotUndone.toString() + list : QString();

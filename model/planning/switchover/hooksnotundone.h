@@ -13,7 +13,7 @@ constexpr QStringView kFirstHookRefused = u"first-hook-refused";
 
 /// The error to record when that step of a switchover is rolled back. Empty unless it has run hooks that prepare for a new master.
 /// `failure` has ended the plan.
-QString hooksNotUndoneError(const StepRecord &record, const ReasonCode &failure);
+QString hooksNotUndoneError(const StepRecord &record, const Phrase &failure);
 /// The hook lists that such errors name.
 QStringList hooksNotUndoneIn(const QStringList &errors);
 

@@ -211,9 +211,9 @@ Result<AcknowledgerChoice> planAcknowledgers(ChangeWriter &writer, const Handove
             {successor.toString(), toString(record.policy),
              h.startsMaster
                  ? (record.policy == DurabilityPolicy::Strict
-                        ? QString()
-                        : QStringLiteral("; with baton switchover --allow-unprotected it commits alone until one can"))
-                 : QStringLiteral("; %1 also starts replication on the old master").arg(kSwitchAutoCommand)});
+                        ? Phrase()
+                        : Phrase(u"; with baton switchover --allow-unprotected it commits alone until one can"))
+                 : Phrase(u"; %1 also starts replication on the old master").arg(kSwitchAutoCommand)});
     MasterChange change{record, choice.record};
     change.from.successor = successor;
     Plan &plan = writer.plan();
@@ -383,7 +383,7 @@ void accountForCandidates(Plan &plan, const QList<Candidate> &ranked)
 }
 
 /// For a successor that has left out data of the master, which only a forced command accepts.
-Status acceptIncomplete(Plan &plan, const Handover &h, const QString &lacks)
+Status acceptIncomplete(Plan &plan, const Handover &h, const Phrase &lacks)
 {
     if (!h.forced)
         return cannotPlan(u"needs-force",
@@ -399,11 +399,11 @@ Status checkHasAllData(Plan &plan, const Handover &h, const FleetSnapshot &fleet
     const ServerPtr &master = h.master, &successor = h.successor;
     if (hasOtherFiltersThanMaster(clusterAround(fleet, master->key()), *successor))
         BATON_CHECK(acceptIncomplete(plan, h,
-                                     QStringLiteral("%1 lacks the data that its replication filters leave out (%2)")
+                                     Phrase(u"%1 lacks the data that its replication filters leave out (%2)")
                                          .arg(successor->key().toString(), successor->instance.replication.filters)));
     if (filtersOutWrites(*successor, *master, ranked))
         BATON_CHECK(
-            acceptIncomplete(plan, h, successor->key().toString() + QStringLiteral(": ") + filterText(*successor)));
+            acceptIncomplete(plan, h, Phrase(u"%1: %2").arg(successor->key().toString(), filterText(*successor))));
     if (hasSkipped(*successor) && durabilityOf(*master))
         BATON_CHECK(acceptIncomplete(plan, h, skippedText(*successor)));
     else if (hasSkipped(*successor))
@@ -411,7 +411,7 @@ Status checkHasAllData(Plan &plan, const Handover &h, const FleetSnapshot &fleet
     if (hasResumedWithoutOwn(*successor, master->instance))
         BATON_CHECK(acceptIncomplete(
             plan, h,
-            QStringLiteral("%1 may have come back from an older copy: its binlog lacks transactions that it once wrote")
+            Phrase(u"%1 may have come back from an older copy: its binlog lacks transactions that it once wrote")
                 .arg(successor->key().toString())));
     return Done{};
 }
@@ -429,9 +429,9 @@ void describeSwitch(Plan &plan, const Handover &h)
                   {h.successor->key().toString(), h.successor->instance.gtidErrant});
     const auto following = std::count_if(plan.replicas.cbegin(), plan.replicas.cend(),
                                          [](const ReplicaAccount &one) { return one.fate == ReplicaFate::Reattached; });
-    const QString others = following == 1 ? QStringLiteral("one other replica replicates from")
-                                          : QStringLiteral("%1 other replicas replicate from").arg(following);
-    plan.summary = QStringLiteral("Make %1 the master in place of %2, which is up; %3 it.")
+    const Phrase others = following == 1 ? Phrase(u"one other replica replicates from")
+                                         : Phrase(u"%1 other replicas replicate from").arg(following);
+    plan.summary = Phrase(u"Make %1 the master in place of %2, which is up; %3 it.")
                        .arg(h.successor->key().toString(), h.master->key().toString(), others);
 }
 

@@ -15,7 +15,7 @@
 namespace baton {
 
 /// Why a replica cannot take over from a master that lives; empty when it can.
-static QString obstacleToSwitchover(const Candidate &candidate, const Policy &policy, bool forced)
+static Phrase obstacleToSwitchover(const Candidate &candidate, const Policy &policy, bool forced)
 {
     const Server &server = *candidate.server;
     const Instance &instance = server.instance;
@@ -29,18 +29,16 @@ static QString obstacleToSwitchover(const Candidate &candidate, const Policy &po
     if (instance.isStalled())
         return describeStall(instance).chopped(1);
     if (link.sqlDelay > 0)
-        return QStringLiteral("it is delayed by %1 s on purpose").arg(link.sqlDelay);
+        return Phrase(u"it is delayed by %1 s on purpose").arg(link.sqlDelay);
     if (forced)
         return {};
     const qint64 lag = instance.lagSeconds.value_or(0);
     if (lag > policy.reasonableMaintenanceLagSeconds)
-        return QStringLiteral(
-                   "it lags %1 s, and more than %2 s are too many (ReasonableMaintenanceReplicationLagSeconds)")
+        return Phrase(u"it lags %1 s, and more than %2 s are too many (ReasonableMaintenanceReplicationLagSeconds)")
             .arg(lag)
             .arg(policy.reasonableMaintenanceLagSeconds);
     if (!instance.gtidErrant.isEmpty())
-        return QStringLiteral("it has transactions of its own, which would go to every server: %1")
-            .arg(instance.gtidErrant);
+        return Phrase(u"it has transactions of its own, which would go to every server: %1").arg(instance.gtidErrant);
     return {};
 }
 
@@ -52,9 +50,9 @@ bool filtersOutWrites(const Server &replica, const Server &master, const QList<C
             || (replica.observation.past.filtersBinlog && std::ranges::any_of(all, logsEverything)));
 }
 
-QString filterText(const Server &replica)
+Phrase filterText(const Server &replica)
 {
-    return QStringLiteral("it filters out part of the data (%1)")
+    return Phrase(u"it filters out part of the data (%1)")
         .arg(replica.instance.skipsMarkedEvents ? QStringLiteral("replicate_events_marked_for_skip")
                                                 : QStringLiteral("binlog_do_db or binlog_ignore_db"));
 }
@@ -69,30 +67,29 @@ Result<ServerPtr> chooseSwitchCandidate(const QList<Candidate> &ranked, const Se
         return cannotPlan(u"is-master", QStringLiteral("%1 is the master already; name one of its replicas"), {old});
     const bool chooses = !wanted.isValid() && (ranked.size() == 1 || order.command != kSwitchCommand);
     if (!wanted.isValid() && !chooses)
-        return Error{
-            ErrorCode::InvalidArgument,
-            QStringLiteral("GracefulMasterTakeover: target instance not indicated, and %1 has %2 replicas: name "
-                           "one, or let %3 choose")
-                .arg(old, QString::number(ranked.size()), kSwitchAutoCommand),
-            0};
-    QStringList obstacles;
+        return Error{ErrorCode::InvalidArgument,
+                     Phrase(u"GracefulMasterTakeover: target instance not indicated, and %1 has %2 replicas: name "
+                            "one, or let %3 choose")
+                         .arg(old, QString::number(ranked.size()), kSwitchAutoCommand),
+                     0};
+    Phrases obstacles;
     for (const Candidate &candidate : ranked) {
         const InstanceKey &key = candidate.server->key();
         if (!chooses && key != wanted)
             continue;
         const bool isAccepted = isForced(order) && key == wanted;
-        QString obstacle = !isAccepted && filtersOutWrites(*candidate.server, master, ranked)
+        Phrase obstacle = !isAccepted && filtersOutWrites(*candidate.server, master, ranked)
             ? filterText(*candidate.server)
             : obstacleToSwitchover(candidate, policy, isForced(order));
         if (obstacle.isEmpty() && chooses && isInDrain(*candidate.server))
             obstacle = QStringLiteral("it is drained");
         if (const Marks &marks = candidate.server->marks;
             obstacle.isEmpty() && chooses && marks.downtime && hasOwnDowntime(marks))
-            obstacle = QStringLiteral("it is in a downtime of %1 (%2); end that, or name it as the new master")
+            obstacle = Phrase(u"it is in a downtime of %1 (%2); end that, or name it as the new master")
                            .arg(marks.downtime->owner, marks.downtime->reason);
         if (obstacle.isEmpty())
             return candidate.server;
-        obstacles << QStringLiteral("%1 cannot take over from %2: %3").arg(key.toString(), old, obstacle);
+        obstacles << Phrase(u"%1 cannot take over from %2: %3").arg(key.toString(), old, obstacle);
     }
     if (obstacles.isEmpty())
         return cannotPlan(u"not-direct-replica", QStringLiteral("%1 must be directly replicating from the master %2"),

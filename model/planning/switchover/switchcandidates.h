@@ -20,6 +20,6 @@ Result<ServerPtr> chooseSwitchCandidate(const QList<Candidate> &ranked, const Se
 
 /// Under a durability policy. Binlog filters that every replica has are taken to be the master's too.
 bool filtersOutWrites(const Server &replica, const Server &master, const QList<Candidate> &all);
-QString filterText(const Server &replica);
+Phrase filterText(const Server &replica);
 
 } // namespace baton

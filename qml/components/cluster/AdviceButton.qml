@@ -52,7 +52,7 @@ BButton {
     enabled: Session.mayWrite && Session.state === SessionState.Live
     dangerous: Boolean(command) && command.line === problem?.riskyCommand?.line
     text: command ? titleOf(command.name) + "…" : ""
-    tip: dangerous ? Phrases.verdict(problem?.price) : command?.line ?? ""
+    tip: dangerous ? Phrases.said(problem?.price) : command?.line ?? ""
     onClicked: follow(Navigation, verb, command.name === "failover" ? problem.servers[0] : command.server,
                       command.options.to ?? command.options.from ?? "", dialogs[command.name], pages[command.name])
 }

@@ -12,9 +12,9 @@ Rectangle {
     required property Item cluster ///< the ClusterItem that this card belongs to
     property bool hovered: false
     readonly property Item row: cluster
-    readonly property string gateText: row.problem ? Format.titled(Phrases.verdict(row.cause?.text === row.problem.text ? null : row.cause))
+    readonly property string gateText: row.problem ? Format.titled(Phrases.said(row.cause?.text === row.problem.text ? null : row.cause))
         : row.recovering ? ""
-        : [Words.gate(row.gate), Phrases.of(row.gateWhySaid, row.gateWhy)].filter(part => part !== "").join("  ·  ")
+        : [Words.gate(row.gate), Phrases.sentence(row.gateWhyPhrase, row.gateWhy)].filter(part => part !== "").join("  ·  ")
 
     implicitHeight: content.implicitHeight + 2 * Theme.pad
     radius: Theme.radius

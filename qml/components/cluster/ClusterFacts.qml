@@ -26,7 +26,7 @@ QtObject {
             required property string sentence
             required property int gate
             required property string gateWhy
-            required property var gateWhySaid
+            required property var gateWhyPhrase
             required property var statement
             required property var readiness
             required property var worstLagSeconds

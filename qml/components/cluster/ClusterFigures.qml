@@ -36,7 +36,7 @@ Rectangle {
                 required property string modelData
                 readonly property var figure: Session.state === SessionState.Live ? strip.figures?.[modelData] ?? null : null
                 readonly property int severity: Statements.severityOf(figure?.state)
-                readonly property string text: Format.titled(Phrases.verdict(figure)) || "–"
+                readonly property string text: Format.titled(Phrases.said(figure)) || "–"
 
                 objectName: "figure:" + modelData
                 width: Math.floor(strip.width / 4)

@@ -22,7 +22,7 @@ Rectangle {
         if (!isLive)
             return qsTr("The present state is unknown.")
         if (problem || isHealthy)
-            return Phrases.verdict(problem) || qsTr("The cluster is healthy.")
+            return Phrases.said(problem) || qsTr("The cluster is healthy.")
         if (!facts)
             return ""
         return facts.switching ? qsTr("A switchover is running. Writes pause until the new master is ready; do not make a server writable.")
@@ -32,9 +32,9 @@ Rectangle {
         if (!isLive)
             return ""
         if (problem)
-            return Phrases.verdict(Statements.sequel(facts))
+            return Phrases.said(Statements.sequel(facts))
         if (!isHealthy && Words.gate(facts?.gate) !== "")
-            return [Words.gate(facts.gate), Phrases.of(facts.gateWhySaid, facts.gateWhy)].filter(part => part !== "").join(" · ")
+            return [Words.gate(facts.gate), Phrases.sentence(facts.gateWhyPhrase, facts.gateWhy)].filter(part => part !== "").join(" · ")
         return Statements.joined(Statements.lines(facts).filter(line => !facts.figures || line.kind === "outcome").map(line => line.text))
     }
 

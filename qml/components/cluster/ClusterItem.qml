@@ -20,7 +20,7 @@ Item {
     required property string sentence
     required property int gate
     required property string gateWhy
-    required property var gateWhySaid
+    required property var gateWhyPhrase
     required property var statement
     required property var worstLagSeconds
     required property int problemCount
@@ -36,7 +36,7 @@ Item {
     property bool focused: false
     property bool inView: true
     readonly property bool bad: problemCount > 0 || recovering || (!Session.assessed && !Findings.onlyStructure(code))
-    readonly property string told: problem ? Statements.stateName(problem) + " · " + Format.titled(Phrases.verdict(problem)) : Session.assessed ? "" : Findings.named(findingKey, code, sentence)
+    readonly property string told: problem ? Statements.stateName(problem) + " · " + Format.titled(Phrases.said(problem)) : Session.assessed ? "" : Findings.named(findingKey, code, sentence)
     readonly property color ink: Words.severityInk(severity, Theme.color)
     property real usualHeight: 120 ///< of a card that was not drawn yet
 

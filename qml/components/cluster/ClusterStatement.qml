@@ -14,7 +14,7 @@ Rectangle {
     readonly property var facts: (finder.object as ClusterFacts)?.current ?? null
     readonly property var statement: facts?.statement ?? null
     readonly property var lines: Statements.lines(facts)
-        .concat(facts?.problem ? [{ kind: "problem", text: Phrases.verdict(facts.cause), remedy: "" }] : [])
+        .concat(facts?.problem ? [{ kind: "problem", text: Phrases.said(facts.cause), remedy: "" }] : [])
     readonly property string text: lines.map(line => line.text).join("\n")
 
     objectName: "statement"

@@ -25,8 +25,8 @@ Column {
     spacing: Theme.unit + 2
     visible: !isEmpty
 
-    Remark { width: step.width; color: step.ink; text: Format.unbroken(Format.titled(Statements.joined(step.consequences.map(one => Phrases.verdict(one))))) }
-    Remark { width: step.width; color: step.ink; text: step.action ? qsTr("Next: %1").arg(Format.unbroken(Format.titled(Phrases.verdict(step.action)))) : "" }
+    Remark { width: step.width; color: step.ink; text: Format.unbroken(Format.titled(Statements.joined(step.consequences.map(one => Phrases.said(one))))) }
+    Remark { width: step.width; color: step.ink; text: step.action ? qsTr("Next: %1").arg(Format.unbroken(Format.titled(Phrases.said(step.action)))) : "" }
     Repeater {
         model: step.commands.length
         delegate: AdviceButton {
@@ -42,7 +42,7 @@ Column {
     Remark {
         width: step.width
         color: step.ink
-        text: risky.command && !risky.isOffered ? "" : Format.unbroken(Format.titled(Phrases.verdict(step.problem?.price)))
+        text: risky.command && !risky.isOffered ? "" : Format.unbroken(Format.titled(Phrases.said(step.problem?.price)))
         font.pixelSize: Theme.small
     }
 }

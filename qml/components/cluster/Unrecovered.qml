@@ -25,8 +25,8 @@ Column {
             required property int gate
             required property string gateWhy
             required property string gateRemedy
-            required property var gateWhySaid
-            required property var gateRemedySaid
+            required property var gateWhyPhrase
+            required property var gateRemedyPhrase
             property bool open: false
 
             width: part.width
@@ -53,8 +53,8 @@ Column {
                 width: parent.width
                 visible: row.open
                 gate: row.gate
-                why: Phrases.of(row.gateWhySaid, row.gateWhy)
-                remedy: Phrases.of(row.gateRemedySaid, row.gateRemedy)
+                why: Phrases.sentence(row.gateWhyPhrase, row.gateWhy)
+                remedy: Phrases.sentence(row.gateRemedyPhrase, row.gateRemedy)
             }
         }
     }

@@ -53,7 +53,7 @@ ServerDialog {
         width: parent.width
         severity: "warning"
         text: dialog.resumes && dialog.waiting.length > 0 ? qsTr("A drain is waiting. These changes begin when you resume:") : ""
-        note: dialog.waiting.map(change => Phrases.verdict(change)).join("\n")
+        note: dialog.waiting.map(change => Phrases.said(change)).join("\n")
     }
     ClusterStatement { width: parent.width; title: qsTr("The cluster now"); cluster: dialog.visible ? dialog.cluster : "" }
     Column {

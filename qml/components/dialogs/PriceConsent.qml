@@ -15,7 +15,7 @@ Column {
     function isGivenFor(alias: string): bool { return !aliases.includes(alias) || field.text.trim() === alias }
     /// One line for all clusters with the same price.
     function lines(): string {
-        const texts = prices.found.map(one => Format.titled(Phrases.verdict(one.price)))
+        const texts = prices.found.map(one => Format.titled(Phrases.said(one.price)))
         return Array.from(new Set(texts)).map(text => qsTr("%1: %2").arg(aliases.filter((_, at) => texts[at] === text).join(", ")).arg(text)).join("\n")
     }
 

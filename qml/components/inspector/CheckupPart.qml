@@ -40,7 +40,7 @@ InspectorPart {
             text: part.severityText(check.severity) + " · " + check.rule
             note: part.serverList(check.servers)
 
-            BText { width: parent.width; text: Phrases.said(row.check.consequence); wrapMode: Text.Wrap }
+            BText { width: parent.width; text: Phrases.of(row.check.consequencePhrase, row.check.consequence); wrapMode: Text.Wrap }
             Row {
                 width: parent.width
                 BText {
@@ -48,7 +48,7 @@ InspectorPart {
                     width: parent.width - copy.width
                     topPadding: Theme.unit
                     bottomPadding: Theme.unit
-                    text: Phrases.said(row.check.remedy)
+                    text: Phrases.of(row.check.remedyPhrase, row.check.remedy)
                     font.pixelSize: Theme.small
                     wrapMode: Text.Wrap
                 }

@@ -24,8 +24,8 @@ InspectorPart {
             required property int index
             width: part.width
             drain: part.drains[index] ?? null
-            note: !drain ? "" : [Changes.subject(drain.kind, drain.name) + " · " + drain.owner + ": " + drain.reason, Phrases.verdict(drain.why)]
-                .concat(Array.from(drain.clusters).filter(part.concerns).map(one => Format.titled(Phrases.verdict(one.why))))
+            note: !drain ? "" : [Changes.subject(drain.kind, drain.name) + " · " + drain.owner + ": " + drain.reason, Phrases.said(drain.why)]
+                .concat(Array.from(drain.clusters).filter(part.concerns).map(one => Format.titled(Phrases.said(one.why))))
                 .filter(line => line !== "").join("\n")
         }
     }

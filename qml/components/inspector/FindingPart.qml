@@ -34,21 +34,21 @@ InspectorPart {
         objectName: "gateNote"
         width: parent.width
         gate: Session.assessed ? Gate.None : part.server.gate
-        why: Phrases.of(part.server.gateWhySaid, part.server.gateWhy)
-        remedy: Phrases.of(part.server.gateRemedySaid, part.server.gateRemedy)
+        why: Phrases.sentence(part.server.gateWhyPhrase, part.server.gateWhy)
+        remedy: Phrases.sentence(part.server.gateRemedyPhrase, part.server.gateRemedy)
     }
     // When the recovery waits for evidence, the gate's reason is this same text.
     BText {
         objectName: "evidenceWhy"
         width: parent.width
-        text: !Session.assessed && part.server.why === part.server.gateWhy ? "" : Format.unbroken(Format.titled(Phrases.of(part.server.whySaid, part.server.why)))
+        text: !Session.assessed && part.server.why === part.server.gateWhy ? "" : Format.unbroken(Format.titled(Phrases.sentence(part.server.whyPhrase, part.server.why)))
         visible: text !== ""
         color: Theme.color.muted
         wrapMode: Text.Wrap
     }
     BText {
         width: parent.width
-        text: Session.assessed || part.server.remedy === part.server.gateRemedy ? "" : Phrases.of(part.server.remedySaid, part.server.remedy)
+        text: Session.assessed || part.server.remedy === part.server.gateRemedy ? "" : Phrases.sentence(part.server.remedyPhrase, part.server.remedy)
         visible: text !== ""
         color: Theme.color.muted
         wrapMode: Text.Wrap

@@ -27,7 +27,7 @@ Rectangle {
     required property bool ioStopped
     required property bool sqlStopped
     required property bool lostInRecovery
-    readonly property string words: problem ? Format.titled(Phrases.verdict(problem)) : code !== "" ? Findings.sentence(code, sentence)
+    readonly property string words: problem ? Format.titled(Phrases.said(problem)) : code !== "" ? Findings.sentence(code, sentence)
         : [stateText()].concat(otherProblems()).filter(part => part !== "").join(", ")
           || qsTr("in downtime")
 

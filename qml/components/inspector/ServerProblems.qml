@@ -29,7 +29,7 @@ Column {
             severity: index === 0 ? Words.severityName(Statements.severityOf(problem?.severity)) : ""
             isBold: index === 0 && text.length <= 160 // a server's error is too long for bold type
             iconName: Words.severityIcon(Statements.severityOf(problem?.severity))
-            text: Format.titled(Phrases.verdict(problem))
+            text: Format.titled(Phrases.said(problem))
 
             NextStep { width: parent.width; cluster: part.server.cluster; problem: row.problem; ink: Theme.color.text }
         }

@@ -10,7 +10,7 @@ Item {
 
     property string key
     property int testimony
-    property string said
+    property var said
     property var heardMs: null
 
     implicitHeight: head.implicitHeight + words.implicitHeight

@@ -15,7 +15,7 @@ Column {
     readonly property var servers: Array.from(change.plan?.clusters ?? []).reduce((all, part) => all.concat(Array.from(part.servers)), [])
 
     function linesOf(part: var): string {
-        const lines = Array.from(part.changes).concat(change.status && part.why ? [part.why] : []).map(one => Format.titled(Phrases.verdict(one)))
+        const lines = Array.from(part.changes).concat(change.status && part.why ? [part.why] : []).map(one => Format.titled(Phrases.said(one)))
         return lines.join("\n") || (change.status ? qsTr("done") : part.why ? qsTr("Blocked") : qsTr("Nothing moves."))
     }
 
@@ -25,7 +25,7 @@ Column {
         objectName: "drainResult"
         width: details.width
         drain: details.change.status
-        note: Format.titled(Phrases.verdict(drain?.why) || Phrases.said(drain?.leftUndone ?? ""))
+        note: Format.titled(Phrases.said(drain?.why) || Phrases.said(drain?.leftUndone ?? ""))
     }
     MarkRow {
         objectName: "drainOutcome"

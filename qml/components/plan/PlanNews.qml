@@ -30,11 +30,11 @@ Rectangle {
             font.weight: Font.DemiBold
             color: Theme.color.warning
         }
-        BText { width: parent.width; text: Phrases.said(news.change.message); visible: text !== ""; wrapMode: Text.Wrap }
+        BText { width: parent.width; text: Phrases.said(news.change.codedMessage); visible: text !== ""; wrapMode: Text.Wrap }
         BText {
             objectName: "formerPlan"
             width: parent.width
-            text: news.change.formerSummary === news.change.summary ? "" : qsTr("Before: %1").arg(Phrases.said(news.change.formerSummary))
+            text: Phrases.said(news.change.formerSummary) === Phrases.said(news.change.summary) ? "" : qsTr("Before: %1").arg(Phrases.said(news.change.formerSummary))
             visible: text !== ""
             wrapMode: Text.Wrap
             color: Theme.color.muted

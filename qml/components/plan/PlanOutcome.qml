@@ -54,7 +54,7 @@ Column {
         width: parent.width
         visible: text !== ""
         // A successful change may have left some servers where they were.
-        text: outcome.state === ChangeState.Done ? outcome.change.errors.map(error => Phrases.said(error)).join("\n") : outcome.state < ChangeState.Refused ? "" : [Plans.refusal(outcome.change.refusal, outcome.change.message)]
+        text: outcome.state === ChangeState.Done ? outcome.change.errors.map(error => Phrases.said(error)).join("\n") : outcome.state < ChangeState.Refused ? "" : [Plans.refusal(outcome.change.refusal, outcome.change.codedMessage)]
               .concat(outcome.change.errors.filter(error => !outcome.change.message.includes(error)).map(error => Phrases.said(error))).filter(part => part !== "").join("\n")
     }
     MarkRow {

@@ -11,7 +11,7 @@ Column {
 
     required property int index
     required property var modelData
-    readonly property bool isExpected: Plans.isExpectedFailure(modelData)
+    readonly property bool isExpected: modelData.unreachable === true
     readonly property int progress: isExpected ? StepProgress.Skipped : modelData.progress
     readonly property color ink: progress === StepProgress.Failed ? Theme.color.critical : progress === StepProgress.Started ? Theme.color.accent
                                : progress === StepProgress.Done ? Theme.color.good : Theme.color.muted

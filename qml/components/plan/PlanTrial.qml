@@ -11,14 +11,14 @@ QtObject {
     required property string verb
     property string key ///< nothing is requested while it is empty
     property bool possible: false
-    property string whyNot ///< both keep their values while the next request runs
+    property var whyNot: "" ///< both keep their values while the next request runs
 
     readonly property PlannedChange change: PlannedChange {
         onChanged: {
             if (state !== ChangeState.Ready && state !== ChangeState.Refused)
                 return
             trial.possible = state === ChangeState.Ready
-            trial.whyNot = refusal === Refusal.Said ? message : ""
+            trial.whyNot = refusal === Refusal.Said ? codedMessage : ""
         }
     }
     readonly property Timer retry: Timer {

@@ -28,7 +28,7 @@ QtObject {
             return noticed("", qsTr("%n new failure(s)", "", alarms.length), alarms.slice(0, 10).map(alarm => alarm.title).join(", "), true)
         for (const alarm of alarms)
             noticed(alarm.key, alarm.clusterAlias + ": " + alarm.title,
-                    alarm.problem.code ? Phrases.verdict(alarm.problem) : alarm.code === "" ? Words.state(alarm.state) : Findings.sentence(alarm.code, alarm.sentence), true)
+                    alarm.problem.code ? Phrases.said(alarm.problem) : alarm.code === "" ? Words.state(alarm.state) : Findings.sentence(alarm.code, alarm.sentence), true)
     }
     function tellRecovery(failedKey, successorKey, hasSucceeded) {
         const failed = Session.titleOf(failedKey)

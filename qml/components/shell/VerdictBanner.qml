@@ -19,8 +19,8 @@ BBanner {
     urgency: facts?.problem?.severity === "failed" ? 2 : severity === "critical" ? 1 : 0
     cluster: active ? facts?.alias + " · " + Statements.stateName(facts?.problem) : ""
     severity: facts?.severity === Severity.Critical ? "critical" : "warning"
-    text: Format.titled(Phrases.verdict(facts?.problem))
-    note: Format.titled(Phrases.verdict(Statements.sequel(facts)))
+    text: Format.titled(Phrases.said(facts?.problem))
+    note: Format.titled(Phrases.said(Statements.sequel(facts)))
 
     AdviceButton { id: advice; cluster: banner.facts?.name ?? ""; problem: banner.facts?.cause; command: problem?.commands[0] }
     // A step that can lose rows is offered only beside its price and the safe way.

@@ -50,7 +50,7 @@ QtObject {
     function problemMark(server) {
         const ink = Words.severityName(server.severity) || "muted"
         const icon = Words.stateIcon(server.state) || Words.severityIcon(server.severity)
-        return server.label ? mark("label", icon, Phrases.verdict(server.label), ink)
+        return server.label ? mark("label", icon, Phrases.said(server.label), ink)
              : server.state === ServerState.Ok ? null : mark("state", icon, Words.status(server), ink)
     }
     /// What the first mark does not say: since when the server is down, or which thread is stopped.

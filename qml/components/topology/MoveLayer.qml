@@ -112,8 +112,8 @@ FocusScope {
             return fate.possible ? Plans.drop(fate.verb, Session.titleOf(target), fate.method) : Phrases.said(fate.why)
         if (destinations.possible.length > 0)
             return qsTr("Drop it on its new master")
-        const reasons = new Set(destinations.judged.map(server => destinations.at(server).why))
-        return reasons.size === 1 ? Phrases.said(reasons.values().next().value) : qsTr("No server can be its new master")
+        const reasons = new Set(destinations.judged.map(server => Phrases.said(destinations.at(server).why)))
+        return reasons.size === 1 ? reasons.values().next().value : qsTr("No server can be its new master")
     }
 
     objectName: "moveLayer"

@@ -18,7 +18,7 @@ BBanner {
     iconName: "recovery"
     text: (latest.acknowledged ? qsTr("Switchover: %1 took over from %2 %3.") : qsTr("%1 took over from %2 %3."))
         .arg(Session.titleOf(latest.successorKey)).arg(Session.titleOf(latest.failedKey)).arg(Format.ago(latest.endedMs))
-    note: Format.titled(Phrases.verdict(Array.from(failed.assessedProblems).find(problem => problem.code === "lost-transactions")))
+    note: Format.titled(Phrases.said(Array.from(failed.assessedProblems).find(problem => problem.code === "lost-transactions")))
     noteIcon: "problem"
 
     onRankChanged: {

@@ -106,10 +106,11 @@ HttpReply endReply(const HandlerParts &parts, const ChangeEnd &end, Answer told)
         : QString();
     if (!end.status.ok()) {
         Error error = end.status.error();
-        error.message += (end.repeated && !error.message.endsWith(u'.') ? QStringLiteral(".") : QString()) + repeated;
+        error.message = error.message
+            + (end.repeated && !error.message.endsWith(u'.') ? QStringLiteral(".") : QString()) + repeated;
         return warned(refusalReply(error), end.remarks.join(u' '));
     }
-    const ReasonCode outcome{end.errors.isEmpty() ? QStringLiteral("done") : QStringLiteral("partly-done"), end.errors};
+    const Phrase outcome{end.errors.isEmpty() ? QStringLiteral("done") : QStringLiteral("partly-done"), end.errors};
     const QString left =
         end.errors.isEmpty() ? QString() : QStringLiteral(" But: %1 (partly done)").arg(end.errors.join(u"; "));
     QStringList undone = end.remarks;
@@ -154,7 +155,7 @@ void writePlace(JsonWriter &out, const PossibleMaster &place)
     write(out, place.key);
     out.flag("possible", place.method != MoveMethod::None);
     out.text("method", toString(place.method));
-    out.text("why", place.why);
+    out.phrase("why", place.why);
     QStringList operation;
     if (place.method != MoveMethod::None) {
         const ChangeOrder &order = place.order;

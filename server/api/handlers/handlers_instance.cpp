@@ -35,9 +35,9 @@ static Error withCause(Error error)
 {
     constexpr int kUnknownHost = 2005;
     if (error.native == kUnknownHost || error.native == kHostGone || error.native == kHostSilent)
-        error.message += QStringLiteral(" (no such host)");
+        error.message = error.message + QStringLiteral(" (no such host)");
     else if (error.code == ErrorCode::Timeout || error.message.contains(QStringLiteral("(%1)").arg(ETIMEDOUT)))
-        error.message += QStringLiteral(" (i/o timeout)");
+        error.message = error.message + QStringLiteral(" (i/o timeout)");
     return error;
 }
 

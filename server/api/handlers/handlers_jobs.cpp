@@ -79,7 +79,7 @@ HttpReply jobPreviewReply(const Job &job)
     QJsonObject json = QJsonDocument::fromJson(jobJson(job, true)).object();
     const bool switches =
         std::ranges::any_of(job.plan.tasks, [](const auto &task) { return task.newMaster.isValid(); });
-    json.insert(u"danger", dangerJson(switches ? Wording{u"stops-writes"} : Wording(), job.order.cluster));
+    json.insert(u"danger", dangerJson(switches ? Phrase{u"stops-writes"} : Phrase(), job.order.cluster));
     return okReply(json.value(u"text").toString().section(u'\n', 0, 0),
                    QJsonDocument(json).toJson(QJsonDocument::Compact));
 }

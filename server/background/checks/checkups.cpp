@@ -10,7 +10,7 @@ namespace baton {
 
 Checkups::Checkups(Database &database, const Clock &clock, FailoverTrials::Connect connect, const Policy &policy,
                    const QStringList &silenced)
-    : m_notes(database)
+    : m_database(database)
     , m_clock(clock)
     , m_connect(std::move(connect))
     , m_policy(std::make_shared<const Policy>(policy))
@@ -42,11 +42,13 @@ void Checkups::tick(const FleetSnapshot &fleet, bool probes)
     if (probes == m_probes && m_clock.now() < m_nextSync)
         return;
     if (!probes || !m_probes) {
-        m_probes = false; // until it knows which records a former leader has left
-        const auto noted = m_notes.all();
-        if (!noted.ok())
+        m_probes = false; // until it has the results of the former leader
+        const auto stored = loadAssessments(m_database);
+        if (!stored.ok())
             return;
-        m_noted = *noted;
+        m_results.clear();
+        for (const auto &[cluster, assessment] : stored->asKeyValueRange())
+            m_results.insert(cluster, assessment.checks);
     }
     m_probes = probes;
     m_nextSync = m_clock.now() + kSyncInterval;
@@ -57,13 +59,13 @@ void Checkups::tick(const FleetSnapshot &fleet, bool probes)
 
 void Checkups::forgetWhatIsGone(const FleetSnapshot &fleet)
 {
-    NotedChecks::ByCluster gone = m_noted;
+    auto gone = m_results;
     for (const ClusterPtr &cluster : fleet.clusters) {
         for (const ClusterPtr &tree : withFedTrees(cluster))
             gone.remove(tree->name);
     }
     for (const QString &name : gone.keys())
-        note(name, {});
+        m_results.remove(name);
     const std::lock_guard lock(m_mutex);
     m_readings.removeIf([&fleet](const auto &one) { return !fleet.servers.contains(one.key()); });
 }
@@ -73,7 +75,7 @@ QList<Check> Checkups::of(const Cluster &cluster, const QList<ServerProblem> &pr
 {
     const ServerPtr master = cluster.master();
     if (!m_probes || !master)
-        return m_noted.value(cluster.name);
+        return m_results.value(cluster.name);
     ServerConfigs configs;
     for (const ServerPtr &server : cluster.servers) {
         if (master->observation.valid() && server->observation.valid() && !server->instance.isBinlogServer())
@@ -84,9 +86,7 @@ QList<Check> Checkups::of(const Cluster &cluster, const QList<ServerProblem> &pr
     }
     QList<Check> checks =
         checkCluster({cluster, configs, m_policyWithPrograms, *m_silenced.get(), m_fleetSize, problems, proxies});
-    // Just after a master has failed, its failover needs the backend.
-    if (master->observation.valid() || master->observation.failingSince < m_clock.now() - 5s)
-        note(cluster.name, checks);
+    m_results.insert(cluster.name, checks);
     return checks;
 }
 
@@ -115,17 +115,6 @@ void Checkups::readIfDue(const ServerPtr &server)
         m_readings.insert(server->key(), {config, start, server->instance.replication.master});
         return {interval};
     });
-}
-
-/// Not in shadow mode, where the backend belongs to another leader. A write that fails is repeated next time.
-void Checkups::note(const QString &cluster, const QList<Check> &checks)
-{
-    if (m_policy.get()->noop || m_noted.value(cluster) == checks || !m_notes.note(cluster, checks, m_clock.wall()).ok())
-        return;
-    if (checks.isEmpty())
-        m_noted.remove(cluster);
-    else
-        m_noted.insert(cluster, checks);
 }
 
 } // namespace baton

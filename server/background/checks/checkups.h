@@ -4,7 +4,7 @@
 
 #include "model/doctor/doctor.h"
 #include "server/background/checks/failovertrials.h"
-#include "server/usecases/explain/notedchecks.h"
+#include "server/usecases/explain/storedassessment.h"
 
 namespace baton {
 
@@ -21,9 +21,11 @@ public:
     void reconfigure(const Policy &policy) { m_policy.set(std::make_shared<const Policy>(policy)); }
     /// Every second. `probes`: this node queries the servers; otherwise it shows the results that the leader has stored.
     void tick(const FleetSnapshot &fleet, bool probes);
-    /// The results by the settings read so far. Starts the reads that are due, and stores results that have changed.
+    /// The results by the settings read so far. Starts the reads that are due.
     QList<Check> of(const Cluster &cluster, const QList<ServerProblem> &problems = {},
                     const QList<ProxyFacts> &proxies = {});
+    /// The latest results of each cluster.
+    const QHash<QString, QList<Check>> &results() const { return m_results; }
     /// Waits for reads in progress; those that have not begun are left out.
     void stop();
 
@@ -34,10 +36,9 @@ private:
         InstanceKey source;
     };
     void readIfDue(const ServerPtr &server);
-    void note(const QString &cluster, const QList<Check> &checks);
     void forgetWhatIsGone(const FleetSnapshot &fleet);
 
-    NotedChecks m_notes;
+    Database &m_database;
     const Clock &m_clock;
     const FailoverTrials::Connect m_connect;
     Published<Policy> m_policy;
@@ -47,7 +48,7 @@ private:
     Duration m_interval = Duration::zero(); ///< between two reads of one server
     Mono m_nextSync = kNever;
     FleetSize m_fleetSize;
-    NotedChecks::ByCluster m_noted; ///< what the backend has
+    QHash<QString, QList<Check>> m_results; ///< its own, or those that the leader has stored
     std::mutex m_mutex;
     QHash<InstanceKey, Reading> m_readings; ///< guarded by m_mutex
     std::atomic<bool> m_stopping{false};

@@ -12,8 +12,7 @@ ReadinessKeeper::ReadinessKeeper(Database &database, const Clock &clock, Sources
                                  const Policy &policy, EventSink &events, Metrics &metrics)
     : m_recoveries(database)
     , m_questions(database)
-    , m_notes(database)
-    , m_protectionNotes(database)
+    , m_database(database)
     , m_clock(clock)
     , m_sources(std::move(sources))
     , m_trials(trials)
@@ -48,7 +47,7 @@ static void noteOtherWriter(Readiness &readiness, const InstanceKey &writer)
         protection.state = ProtectionState::NotProtected;
     protection.survivesDataCenter = false;
     protection.reason = QStringLiteral("split-brain");
-    protection.why = QStringLiteral("the old master %1 accepts writes").arg(writer.toString());
+    protection.why = Phrase(u"the old master %1 accepts writes").arg(writer.toString());
     protection.remedy = QStringLiteral("Make it read-only.");
     protection.ifServerFails = QStringLiteral("Each master lacks the writes of the other.");
 }
@@ -86,53 +85,15 @@ void ReadinessKeeper::tryOut(const ClusterPtr &cluster, const Readiness &readine
     }
 }
 
-/// Stores for commands what is wrong. Not in shadow mode, where another node is the backend's active one.
-void ReadinessKeeper::note(const Rehearsal &rehearsal, bool leads)
+/// For a node that does not probe the servers.
+void ReadinessKeeper::adoptStoredProtection(const Cluster &cluster, Readiness &readiness)
 {
-    if (!leads || m_policy.get()->noop)
-        m_noted.reset();
-    else if (m_noted != rehearsal && m_notes.note(rehearsal, m_clock.wall()).ok())
-        m_noted = rehearsal;
-}
-
-/// Null while the backend cannot be read.
-NotedProtection::ByCluster *ReadinessKeeper::notedProtection()
-{
-    if (!m_protections) {
-        if (const auto noted = m_protectionNotes.all(); noted.ok())
-            m_protections = *noted;
-    }
-    return m_protections ? &*m_protections : nullptr;
-}
-
-/// Writes only on a change, and not in shadow mode. A write that fails is repeated next time.
-void ReadinessKeeper::noteProtection(const QString &cluster, const std::optional<Protection> &protection)
-{
-    NotedProtection::ByCluster *noted = m_policy.get()->noop ? nullptr : notedProtection();
-    if (!noted || (noted->contains(cluster) ? protection == noted->value(cluster) : !protection)
-        || !m_protectionNotes.note(cluster, protection, m_clock.wall()).ok())
+    if (!isKnownOnlyFromBackend(*cluster.master()))
         return;
-    if (protection)
-        noted->insert(cluster, *protection);
-    else
-        noted->remove(cluster);
-}
-
-/// The leader stores its result. A node that does not probe the servers takes that over.
-void ReadinessKeeper::shareProtection(const Cluster &cluster, std::optional<Readiness> &readiness, bool leads)
-{
-    const ServerPtr master = cluster.master();
-    if (!leads) {
-        const auto *noted = readiness && isKnownOnlyFromBackend(*master) ? notedProtection() : nullptr;
-        if (noted && noted->contains(cluster.name))
-            adoptProtection(*readiness, noted->value(cluster.name));
-        return;
-    }
-    // Just after a master has failed, its failover needs the backend.
-    if (master && !master->observation.valid() && master->observation.failingSince >= m_clock.now() - 5s)
-        return;
-    const bool isNeeded = readiness && (readiness->protection.isWanted() || readiness->protection.commitsWait);
-    noteProtection(cluster.name, isNeeded ? std::optional(readiness->protection) : std::nullopt);
+    if (!m_stored)
+        m_stored = loadAssessments(m_database).valueOr({});
+    if (const std::optional<Protection> protection = m_stored->value(cluster.name).protection)
+        adoptProtection(readiness, *protection);
 }
 
 static bool looksTheSame(const Cluster &before, const Cluster &now)
@@ -197,8 +158,7 @@ void ReadinessKeeper::noteCircumstances(const Circumstances &now)
         one.until = kNever;
 }
 
-void ReadinessKeeper::forEachDue(const FleetSnapshot &fleet, bool leads,
-                                 const std::function<void(const ClusterPtr &)> &update)
+void ReadinessKeeper::forEachDue(const FleetSnapshot &fleet, const std::function<void(const ClusterPtr &)> &update)
 {
     constexpr Duration kRoutineTime = 20ms, kUrgentTime = 200ms;
     const auto take = [&](const ClusterPtr &cluster) {
@@ -208,7 +168,7 @@ void ReadinessKeeper::forEachDue(const FleetSnapshot &fleet, bool leads,
     };
     QList<ClusterPtr> urgent = urgentClusters(fleet);
     if (m_waiting.isEmpty() || !urgent.isEmpty())
-        forgetWhatIsGone(fleet, leads);
+        forgetWhatIsGone(fleet);
     if (m_waiting.isEmpty())
         m_waiting = fleet.clusters.keys();
     const Mono urgentEnd = m_clock.now() + kUrgentTime;
@@ -226,16 +186,12 @@ void ReadinessKeeper::forEachDue(const FleetSnapshot &fleet, bool leads,
     m_isRoundUrgent = m_isRoundUrgent && !m_waiting.isEmpty();
 }
 
-void ReadinessKeeper::forgetWhatIsGone(const FleetSnapshot &fleet, bool leads)
+void ReadinessKeeper::forgetWhatIsGone(const FleetSnapshot &fleet)
 {
     QSet<QString> names;
     for (const ClusterPtr &cluster : fleet.clusters) {
         for (const ClusterPtr &tree : withFedTrees(cluster))
             names.insert(tree->name);
-    }
-    for (const QString &name : leads &&m_protections ? m_protections->keys() : QStringList()) {
-        if (!names.contains(name))
-            noteProtection(name, std::nullopt);
     }
     m_judged.removeIf([&names](const auto &one) { return !names.contains(one.key()); });
     const std::lock_guard lock(m_mutex);
@@ -244,11 +200,10 @@ void ReadinessKeeper::forgetWhatIsGone(const FleetSnapshot &fleet, bool leads)
 
 void ReadinessKeeper::noteBackendUnavailable()
 {
-    const Phrases why = say("backend-away"), remedy = say("restore-backend");
     for (Readiness known : all()) {
         if (known.blockers.value(0).gate == Gate::BackendUnavailable)
             continue;
-        known.blockers.prepend({Gate::BackendUnavailable, toText(why), toText(remedy), {}, why, remedy});
+        known.blockers.prepend({Gate::BackendUnavailable, {u"backend-away"}, {u"restore-backend"}});
         keep(known.clusterName, known);
     }
     m_wasWithoutBackend = true;
@@ -257,26 +212,25 @@ void ReadinessKeeper::noteBackendUnavailable()
 void ReadinessKeeper::tick(bool leads)
 {
     const FleetPtr fleet = m_sources.fleet();
-    if (!leads || !m_circumstances.leads) // another node may have written since
-        m_protections.reset();
+    m_stored.reset();
     const auto standing = m_recoveries.standing();
     if (!standing.ok())
         return noteBackendUnavailable();
     const NodeFacts node = m_sources.node();
     const Rehearsal rehearsal = leads ? m_trials.found() : Rehearsal{}; // those of a former leader are out of date
-    note(rehearsal, leads);
     if (leads)
         m_trials.tryHooks();
     noteCircumstances({leads, node.globallyDisabled, standing->size(), m_policy.get(), rehearsal, node.brake});
     // A node that has handed over because it was refused goes on trying, so that it can get the lead again.
     const bool triesServers = leads || !m_trials.refusing().isEmpty();
-    forEachDue(*fleet, leads, [&](const ClusterPtr &cluster) {
+    forEachDue(*fleet, [&](const ClusterPtr &cluster) {
         for (const ClusterPtr &tree : withFedTrees(cluster)) {
             auto readiness = judge(*tree, contextFor(*tree, node, *standing), rehearsal);
             if (readiness && !readiness->ready() && readiness->protection.isWanted()
                 && isHandingOver(*tree, m_clock.wall()))
                 continue;
-            shareProtection(*tree, readiness, leads);
+            if (readiness && !leads)
+                adoptStoredProtection(*tree, *readiness);
             if (triesServers && readiness)
                 tryOut(tree, *readiness);
             keep(tree->name, readiness);

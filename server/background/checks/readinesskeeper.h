@@ -7,8 +7,7 @@
 #include "server/core/mailbox.h"
 #include "server/core/metrics.h"
 #include "server/store/recoveries/recoveryquestions.h"
-#include "server/usecases/explain/notedprotection.h"
-#include "server/usecases/explain/notedrehearsal.h"
+#include "server/usecases/explain/storedassessment.h"
 
 #include <functional>
 #include <mutex>
@@ -32,7 +31,7 @@ public:
     void reconfigure(const Policy &policy) { m_policy.set(std::make_shared<const Policy>(policy)); }
     /// Every second: judges the clusters that have changed, and then the others in turn, for a limited time.
     /// `leads`: this node would make the failovers, so it tries
-    /// beforehand what they need, and stores for commands what is wrong with it.
+    /// beforehand what they need.
     void tick(bool leads);
     /// Adds that blocker to every cluster, until tick() judges it again. Any thread, since tick() may hang then.
     void noteBackendUnavailable();
@@ -57,30 +56,25 @@ private:
     };
     QList<ClusterPtr> urgentClusters(const FleetSnapshot &fleet);
     void noteCircumstances(const Circumstances &now);
-    void forEachDue(const FleetSnapshot &fleet, bool leads, const std::function<void(const ClusterPtr &)> &update);
+    void forEachDue(const FleetSnapshot &fleet, const std::function<void(const ClusterPtr &)> &update);
     GateContext contextFor(const Cluster &cluster, const NodeFacts &node, const QList<Recovery> &standing) const;
     std::optional<Readiness> judge(const Cluster &cluster, const GateContext &context, const Rehearsal &rehearsal);
     void tryOut(const ClusterPtr &cluster, const Readiness &readiness);
-    void note(const Rehearsal &rehearsal, bool leads);
-    void shareProtection(const Cluster &cluster, std::optional<Readiness> &readiness, bool leads);
-    void noteProtection(const QString &cluster, const std::optional<Protection> &protection);
-    NotedProtection::ByCluster *notedProtection();
-    void forgetWhatIsGone(const FleetSnapshot &fleet, bool leads);
+    void adoptStoredProtection(const Cluster &cluster, Readiness &readiness);
+    void forgetWhatIsGone(const FleetSnapshot &fleet);
     void keep(const QString &cluster, const std::optional<Readiness> &now);
 
     RecoveryTable m_recoveries;
     RecoveryQuestions m_questions;
-    NotedRehearsal m_notes;
-    NotedProtection m_protectionNotes;
+    Database &m_database;
     const Clock &m_clock;
     const Sources m_sources;
     FailoverTrials &m_trials;
     Published<Policy> m_policy;
     EventSink &m_events;
     Metrics &m_metrics;
-    QStringList m_waiting;                                   ///< clusters of this round that are yet to be judged
-    std::optional<Rehearsal> m_noted;                        ///< nothing while it does not lead
-    std::optional<NotedProtection::ByCluster> m_protections; ///< what the backend has; nothing until that is needed
+    QStringList m_waiting;                     ///< clusters of this round that are yet to be judged
+    std::optional<StoredAssessments> m_stored; ///< of this tick; nothing until that is needed
     Circumstances m_circumstances;
     QHash<QString, Judged> m_judged; ///< by cluster name
     bool m_isRoundUrgent = false;    ///< something has changed for all clusters

@@ -245,7 +245,7 @@ void WriteWatch::look(const std::shared_ptr<const JobContext> &context, const In
         return;
     WriteTrouble trouble = troubleAfter(key, *answer, at);
     if (trouble.hindrance == WriteHindrance::Lock)
-        trouble.text += holders;
+        trouble.text = trouble.text + holders;
     if (trouble == seen.told)
         return;
     seen.told = trouble;

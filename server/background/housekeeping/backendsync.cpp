@@ -388,7 +388,7 @@ void BackendSync::conclude(const Status &status)
     NodeFacts facts;
     facts.isUnfit = standing.backendAvailable && !nodes.unfit.isEmpty();
     facts.healthy = standing.backendAvailable && !facts.isUnfit;
-    facts.why = status.ok() ? m_parts.store.state().lastError : status.error().message;
+    facts.why = status.ok() ? m_parts.store.state().lastError : QString(status.error().message);
     if (facts.isUnfit)
         facts.why = nodes.unfit;
     facts.hostname = m_parts.self.host;

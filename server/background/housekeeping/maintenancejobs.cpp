@@ -136,7 +136,7 @@ Status MaintenanceJobs::begin()
 void MaintenanceJobs::tick(bool leads)
 {
     const Status done = run(leads);
-    const QString trouble = done.ok() ? QString() : done.error().message;
+    const QString trouble = done.ok() ? Phrase() : done.error().message;
     if (!trouble.isEmpty() && trouble != m_trouble)
         logWarning(QStringLiteral("Names and histories cannot be kept up to date: %1").arg(trouble));
     m_trouble = trouble;

@@ -24,7 +24,7 @@ QList<InstanceKey> serversToProbe(const QList<DrainStatus> &drains, const FleetS
     for (const DrainStatus &status : drains) {
         for (const DrainedCluster &part : status.drain.ended == Wall{} ? status.clusters : QList<DrainedCluster>()) {
             const bool isWatched = status.state == DrainState::Working
-                && (status.isReady || (part.state == DrainState::Working && part.why.code != u"drain-queued"));
+                && (status.isReady || (part.state == DrainState::Working && part.why.code() != u"drain-queued"));
             const ClusterPtr cluster = isWatched ? fleet.clusters.value(part.name) : nullptr;
             for (const ServerPtr &server : cluster ? cluster->servers : QList<ServerPtr>())
                 keys << server->key();
@@ -163,7 +163,7 @@ Status DrainRunner::move(const DrainAction &action)
     if (plan.isSwitch() && plan.oldMaster != order.server)
         return Done{};
     for (const QString &warning : plan.warnings) {
-        if (plan.warningReasons.value(warning).code == u"no-replication-account")
+        if (plan.warningReasons.value(warning).code() == u"no-replication-account")
             return Error{ErrorCode::Conflict, warning};
     }
     const ChangeEnd end = m_parts.changes.carryOut(order, plan.hash(), {});
@@ -189,7 +189,7 @@ Status DrainRunner::restoreSemiSync(const InstanceKey &key)
 {
     const Status enabled =
         m_parts.changes.carryOut(automaticOrder(Orderer::Baton, u"enable-semi-sync-replica"_s, key), {}, {}).status;
-    if (!enabled && enabled.error().reason.code != u"semi-sync-managed") // a policy has begun since
+    if (!enabled && enabled.error().reason.code() != u"semi-sync-managed") // a policy has begun since
         return enabled.error();
     BATON_CHECK(m_parts.marking.untag(kByDrain.toString(), key, {kWasAcknowledgingTag.toString(), {}}));
     return Done{};

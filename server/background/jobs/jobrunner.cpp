@@ -141,7 +141,7 @@ bool JobRunner::advance(qint64 id)
         before = job;
         step = nextStep(job,
                         {*m_parts.fleet(), *rules, wall(), isDrained, otherActiveJob(*jobs, job),
-                         claimed.ok() ? QString() : claimed.error().message});
+                         claimed.ok() ? Phrase() : claimed.error().message});
         return step.job;
     });
     if (!stored.ok())

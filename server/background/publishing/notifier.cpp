@@ -140,7 +140,7 @@ void Notifier::tick(bool leads)
     Status done = m_told ? Status(Done{}) : load();
     if (done.ok())
         done = look();
-    const QString trouble = done.ok() ? QString() : done.error().message;
+    const QString trouble = done.ok() ? Phrase() : done.error().message;
     if (std::exchange(m_trouble, trouble) != trouble && !trouble.isEmpty())
         logWarning(u"Events for webhooks wait until they can be recorded: %1"_s.arg(trouble));
 }

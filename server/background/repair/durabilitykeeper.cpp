@@ -174,7 +174,7 @@ void DurabilityKeeper::tick(const Admit &admit)
                 || (record && !server->observation.valid() && withDiscardedRelayLogs(*cluster, *record))) {
                 m_attempts.begin(key, [this, key]() -> Attempts::End {
                     const Status done = tidyRecord(key);
-                    return {1s, done.ok() ? QString() : done.error().message};
+                    return {1s, done.ok() ? Phrase() : done.error().message};
                 });
             } else if (hasRaisedLimit
                        || (isMaster && server->observation.valid()

@@ -164,7 +164,7 @@ Attempts::End EventMover::seeTo(const JobContext &context, const InstanceKey &ma
         inherited.insert(kSuccessor, name);
         noted = note(*heirless, inherited);
     }
-    return {kNextLook, noted.ok() ? QString() : noted.error().message};
+    return {kNextLook, noted.ok() ? Phrase() : noted.error().message};
 }
 
 /// Switches the events of a former master off: they are still on there, and would run beside those of its successor.

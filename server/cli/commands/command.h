@@ -6,6 +6,7 @@
 #include "model/topology/fleet.h"
 #include "server/cli/arguments/arguments.h"
 #include "server/cli/commands/storedfleet.h"
+#include "server/usecases/explain/storedassessment.h"
 
 #include <QTextStream>
 #include <functional>
@@ -130,8 +131,8 @@ Status publishPromoted(const CommandContext &context, const InstanceKey &master)
 /// `-duration`; zero when it was not given.
 Result<Duration> givenDuration(const CommandContext &context);
 
-/// What the active node has noted of its findings, by server; nothing while no node is active.
-Result<QHash<InstanceKey, FindingView>> activeNodesWords(const CommandContext &context);
+/// Nothing while no node leads, because nobody keeps them up to date then.
+Result<StoredAssessments> assessmentsOfLeader(const CommandContext &context);
 
 /// One line with the name of each server. With `-output json`: an InstanceKey, an Instance, a list of Instances.
 void print(const CommandContext &context, const InstanceKey &key);

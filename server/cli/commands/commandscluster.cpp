@@ -10,7 +10,6 @@
 #include "server/config/settings.h"
 #include "server/store/tables/topologyhistory.h"
 #include "server/usecases/clusters.h"
-#include "server/usecases/explain/notedfindings.h"
 
 #include <algorithm>
 #include <tuple>
@@ -162,13 +161,13 @@ Status replicationAnalysis(const CommandContext &context)
 {
     AnalysisContext analysis;
     analysis.policy = context.settings.policy;
-    BATON_TRY(noted, activeNodesWords(context));
+    BATON_TRY(leaders, assessmentsOfLeader(context));
     QList<Finding> findings;
     for (const ClusterPtr &cluster : sortedClusters(context.fleet())) {
         QList<FindingView> views;
         for (const Finding &finding : analyze(*cluster, analysis, context.stored.now))
             views.append({finding, {}});
-        for (const FindingView &view : inNotedWords(views, *cluster, noted, analysis.policy))
+        for (const FindingView &view : withStoredFindings(views, *cluster, leaders, analysis.policy))
             findings << view.finding;
     }
     findings = asReplicationAnalysis(findings);

@@ -10,9 +10,6 @@
 #include "server/cli/output/jsonoutput.h"
 #include "server/config/settings.h"
 #include "server/usecases/explain/analysing.h"
-#include "server/usecases/explain/notedchecks.h"
-#include "server/usecases/explain/notedfindings.h"
-#include "server/usecases/explain/notedrehearsal.h"
 #include "server/usecases/history/records.h"
 #include "server/usecases/json/recordjson.h"
 
@@ -26,11 +23,11 @@ namespace {
 class StoredView final : public FleetView
 {
 public:
-    StoredView(const StoredFleet &stored, const Policy &policy, const NodeFacts &leader,
-               QHash<InstanceKey, FindingView> noted, QList<Readiness> readiness)
+    StoredView(const StoredFleet &stored, const Policy &policy, const NodeFacts &leader, StoredAssessments leaders,
+               QList<Readiness> readiness)
         : m_stored(stored)
         , m_policy(policy)
-        , m_noted(std::move(noted))
+        , m_leaders(std::move(leaders))
         , m_readiness(std::move(readiness))
     {
         m_context.isLeader = leader.isLeader;
@@ -51,14 +48,14 @@ public:
                 gate = nobodyLeads();
             views.append({finding, gate});
         }
-        return cluster ? inNotedWords(views, *cluster, m_noted, m_policy) : views;
+        return cluster ? withStoredFindings(views, *cluster, m_leaders, m_policy) : views;
     }
     QList<Readiness> readiness() const override { return m_readiness; }
 
 private:
     const StoredFleet &m_stored;
     const Policy &m_policy;
-    const QHash<InstanceKey, FindingView> m_noted;
+    const StoredAssessments m_leaders;
     const QList<Readiness> m_readiness;
     GateContext m_context;
 };
@@ -129,27 +126,26 @@ void printReadiness(const CommandContext &context, Readiness told, const QList<C
         context.out << line << u'\n';
 }
 
-void adoptBlockers(Readiness &told, const Server &master, const QHash<InstanceKey, FindingView> &noted)
+void adoptBlockers(Readiness &told, const Server &master, const QList<FindingView> &leaders)
 {
     for (GateVerdict &blocker : told.blockers) {
         if (blocker.gate == Gate::NotLeader)
             blocker = nobodyLeads();
     }
     // The leader knows more of a dead master than the backend's rows show, such as what it had written and when.
-    if (const GateVerdict refusal = noted.value(told.master).gate;
-        told.ready() && refusal.gate == Gate::NoCandidate && !master.observation.valid())
-        told.blockers << refusal;
+    for (const FindingView &view : leaders) {
+        if (view.finding.key() == told.master && view.gate.gate == Gate::NoCandidate && told.ready()
+            && !master.observation.valid())
+            told.blockers << view.gate;
+    }
 }
 
 /// Of the clusters that are meant, each with all checks that the leader has stored.
 Result<QList<Readiness>> storedReadiness(const CommandContext &context)
 {
     BATON_TRY(node, leadingNode(context));
-    BATON_TRY(rehearsal, NotedRehearsal(context.database).read());
-    BATON_TRY(checks, NotedChecks(context.database).all());
-    if (!node.isLeader) // nobody keeps them up to date
-        checks.clear();
-    BATON_TRY(noted, activeNodesWords(context));
+    BATON_TRY(leaders, assessmentsOfLeader(context));
+    const Rehearsal rehearsal = leaders.value({}).rehearsal;
     BATON_TRY(clusters, clustersMeant(context));
     BATON_TRY(standing, RecoveryTable(context.database).standing());
     const Policy &policy = context.settings.policy;
@@ -166,8 +162,8 @@ Result<QList<Readiness>> storedReadiness(const CommandContext &context)
         if (!told)
             continue;
         adoptProtection(*told, protection.value(cluster->name, told->protection));
-        adoptBlockers(*told, *cluster->master(), noted);
-        told->checks = checks.value(cluster->name);
+        adoptBlockers(*told, *cluster->master(), leaders.value(cluster->name).findings);
+        told->checks = leaders.value(cluster->name).checks;
         all << *told;
     }
     return all;
@@ -196,11 +192,11 @@ Status explain(const CommandContext &context)
 {
     BATON_TRY(node, leadingNode(context));
     const Policy &policy = context.settings.policy;
-    BATON_TRY(noted, activeNodesWords(context));
+    BATON_TRY(leaders, assessmentsOfLeader(context));
     if (context.arguments.alias.isEmpty())
         BATON_CHECK(knownInstance(context));
     BATON_TRY(forecasts, storedReadiness(context));
-    const StoredView view(context.stored, policy, node, noted, forecasts);
+    const StoredView view(context.stored, policy, node, leaders, forecasts);
     const Clusters clusters(view, policy);
     const Analysing analysing(view, clusters);
     BATON_TRY(told, explanationOf(context, analysing, node));
@@ -219,10 +215,10 @@ Status explain(const CommandContext &context)
 
 } // namespace
 
-Result<QHash<InstanceKey, FindingView>> activeNodesWords(const CommandContext &context)
+Result<StoredAssessments> assessmentsOfLeader(const CommandContext &context)
 {
     BATON_TRY(node, leadingNode(context));
-    return node.isLeader ? NotedFindings(context.database).all() : QHash<InstanceKey, FindingView>();
+    return node.isLeader ? loadAssessments(context.database) : StoredAssessments();
 }
 
 QList<CommandFunction> explainCommands()

@@ -167,7 +167,7 @@ Result<ClusterPtr> chosenCluster(const CommandContext &context)
     if (!cluster) {
         const Result<InstanceKey> key = typedKey(context);
         logError(u"Unable to determine cluster name. instance=%1 clusterHint=%2"_s.arg(
-            key ? key->toString() : key.error().message, context.arguments.alias));
+            key ? key->toString() : QString(key.error().message), context.arguments.alias));
     }
     return cluster;
 }

@@ -11,7 +11,7 @@
 #include "server/store/tables/instancetable.h"
 #include "server/store/tables/nametable.h"
 #include "server/store/tables/nodetable.h"
-#include "server/usecases/explain/notedprotection.h"
+#include "server/usecases/explain/storedassessment.h"
 
 namespace baton {
 
@@ -64,9 +64,13 @@ Result<StoredFleet> loadFleet(Database &database, Wall wallNow)
 Result<QHash<QString, Protection>> loadProtection(Database &database, const StoredFleet &stored, const Policy &policy)
 {
     BATON_TRY(active, NodeTable(database).active());
-    BATON_TRY(noted, NotedProtection(database).all());
     const bool hasLeader = active && stored.wallNow - active->lastSeen <= NodeTable::kLease;
-    QHash<QString, Protection> all = hasLeader ? noted : NotedProtection::ByCluster();
+    BATON_TRY(leaders, hasLeader ? loadAssessments(database) : StoredAssessments());
+    QHash<QString, Protection> all;
+    for (const auto &[cluster, assessment] : leaders.asKeyValueRange()) {
+        if (assessment.protection)
+            all.insert(cluster, *assessment.protection);
+    }
     for (const ClusterPtr &cluster : stored.fleet->clusters) {
         for (const ClusterPtr &tree : withFedTrees(cluster)) {
             const Cluster recorded = asRecorded(*tree);

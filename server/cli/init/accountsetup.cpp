@@ -84,10 +84,10 @@ bool AccountSetup::offerUnverifiedTls(Error &error)
     const QString price =
         u"Without verification, traffic is still encrypted, but whoever can intercept it can pose as a server and get the passwords."_s;
     if (!m_dialog.isInteractive()) {
-        error.message +=
-            u"\nThe certificates that MySQL makes itself cannot be verified. Give the servers certificates of your CA and "
-            "set MySQLTopologySSLCAFile, or set \"MySQLTopologySSLSkipVerify\": true in %1. %2"_s.arg(m_config.path,
-                                                                                                      price);
+        error.message = error.message
+            + u"\nThe certificates that MySQL makes itself cannot be verified. Give the servers certificates of your CA and "
+              "set MySQLTopologySSLCAFile, or set \"MySQLTopologySSLSkipVerify\": true in %1. %2"_s.arg(m_config.path,
+                                                                                                        price);
         return false;
     }
     m_dialog.say(error.message + u'\n' + price);

@@ -42,9 +42,10 @@ bool isLoginDenied(const Error &error)
 Error withRemedy(Error error, const QString &remedy)
 {
     if (const QString usual = remedyFor(error.native); !usual.isEmpty())
-        error.message.remove(u"; "_s + usual);
-    error.message.replace(u"; with TLS: "_s, u"\nIn case the account requires TLS, that failed too: "_s);
-    error.message += u'\n' + remedy;
+        error.message = QString(error.message).remove(u"; "_s + usual);
+    error.message =
+        QString(error.message).replace(u"; with TLS: "_s, u"\nIn case the account requires TLS, that failed too: "_s);
+    error.message = error.message + u'\n' + remedy;
     return error;
 }
 
@@ -86,7 +87,7 @@ static Error explainAdminFailure(Error error, const InstanceKey &key)
     if (isMissingPrivilege(error.native))
         return withRemedy(error, u"Use an administrator who has the privileges of `baton grants` WITH GRANT OPTION."_s);
     if (isSocket(key)) {
-        error.message.replace(key.toString(), key.host);
+        error.message = QString(error.message).replace(key.toString(), key.host);
         return withRemedy(
             error,
             u"Check the socket's path (SELECT @@socket), the user and the password. Socket authentication needs sudo."_s);

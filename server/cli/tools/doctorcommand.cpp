@@ -321,9 +321,11 @@ void nameLoginFlags(Checkup &checkup)
 {
     for (auto &cluster : checkup.clusters) {
         for (Check &check : cluster.second)
-            check.remedy.replace(
-                remedyFor(kAccessDenied),
-                u"check -user, -password-file or MYSQL_PWD, and that this account may connect from here"_s);
+            check.remedy =
+                QString(check.remedy)
+                    .replace(
+                        remedyFor(kAccessDenied),
+                        u"check -user, -password-file or MYSQL_PWD, and that this account may connect from here"_s);
     }
 }
 

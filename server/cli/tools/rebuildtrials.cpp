@@ -30,9 +30,10 @@ static QString failureOfTrial(const HookRunner &hooks, const InstanceKey &server
         return user.error().message;
     QString output;
     const Status tried = hooks.tryRebuild({server}, {}, output);
-    return tried ? QString()
-                 : printable(u"as %1 on %2: %3"_s.arg(*user, QSysInfo::machineHostName(),
-                                                      output.isEmpty() ? tried.error().message : output.simplified()));
+    return tried
+        ? QString()
+        : printable(u"as %1 on %2: %3"_s.arg(*user, QSysInfo::machineHostName(),
+                                             output.isEmpty() ? QString(tried.error().message) : output.simplified()));
 }
 
 void addRebuildTrials(const HookSettings &hooks, const QList<ClusterPtr> &clusters, ServerConfigs &configs)

@@ -343,7 +343,7 @@ private:
         const Status back = await([&]() -> Status {
             BATON_TRY(server, probe(old));
             Status joined = server.instance.replicaRunning() ? Done{} : order(u"rejoin"_s, flags);
-            if (joined || joined.error().reason.code != u"needs-rebuild")
+            if (joined || joined.error().reason.code() != u"needs-rebuild")
                 return joined;
             isKept = !mayRebuild;
             if (isKept)
@@ -364,7 +364,8 @@ private:
             return Done{};
         return failed(
             u"the old master %1 is not back as a replica: %2. If it cannot rejoin, %4run: baton rebuild %3"_s.arg(
-                old.toString(), back ? u"it has transactions of its own, and is not rebuilt"_s : back.error().message,
+                old.toString(),
+                back ? u"it has transactions of its own, and is not rebuilt"_s : QString(back.error().message),
                 shellWord(old.toString()), m_canRebuild ? QString() : u"set RebuildOldMasterProcesses, and "_s));
     }
 

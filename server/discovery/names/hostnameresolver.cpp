@@ -349,7 +349,7 @@ void HostnameResolver::check(const Addresses &pair)
     {
         const std::lock_guard lock(m_mutex);
         const Duration keep = same ? m_options.expiry : m_options.retryFailed;
-        m_checks.insert(pair, {same.ok(), same ? QString() : same.error().message, m_clock.now() + keep});
+        m_checks.insert(pair, {same.ok(), same ? Phrase() : same.error().message, m_clock.now() + keep});
         waiting = m_checking.take(pair);
     }
     for (const auto &one : std::as_const(waiting))

@@ -201,7 +201,7 @@ void noteAnswer(const Server &before, const ProbeResult &result, const AttemptTi
     const bool mayHaveMoved = shortest == Duration::zero() || before.observation.contact == Contact::Unreachable;
     seen.shortestRoundTrip = mayHaveMoved ? seen.roundTrip : std::min(shortest, seen.roundTrip);
     seen.errorNumber = result.error ? result.error->native : 0;
-    seen.errorText = result.error ? result.error->message : QString();
+    seen.errorText = result.error ? result.error->message : Phrase();
     if (!result.complete)
         return;
     noteWitness(before, times, after);

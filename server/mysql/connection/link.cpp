@@ -183,9 +183,12 @@ Status Link::connect(const ServerTls *tls)
         return Done{};
     Error error = connectFailure(*fault, tls);
     if (isOfEntry)
-        error.message.replace(
-            remedyFor(kAccessDenied),
-            QStringLiteral("check its entry in mysqlTopologyCredentials, and that this account may connect from here"));
+        error.message =
+            QString(error.message)
+                .replace(
+                    remedyFor(kAccessDenied),
+                    QStringLiteral(
+                        "check its entry in mysqlTopologyCredentials, and that this account may connect from here"));
     error.message = (QStringList{error.message} + errors).join(QStringLiteral("; "));
     return error;
 }
@@ -240,7 +243,7 @@ Status Link::connectAfter(Error refusal)
     const bool offered = encrypted.error().native != refusal.native && !m_explainer.sawNone();
     m_trial = offered ? QStringLiteral("; with TLS: ") + encrypted.error().message : QString();
     m_triedTls = now;
-    refusal.message += m_trial;
+    refusal.message = refusal.message + m_trial;
     return refusal;
 }
 
@@ -439,7 +442,7 @@ Error Link::connectFailure(const ServerFault &fault, const ServerTls *tls)
     Error error = failure(fault, QStringLiteral("connecting"));
     if (!tls || error.native != CR_SSL_CONNECTION_ERROR) {
         if (m_options.tlsUse != TlsUse::WhereRequired || tls)
-            error.message += tlsHint(error.native, said, QStringLiteral("MySQLTopology"), tls);
+            error.message = error.message + tlsHint(error.native, said, QStringLiteral("MySQLTopology"), tls);
         return error;
     }
     const auto limit = std::chrono::seconds(m_options.connectTimeoutSeconds);

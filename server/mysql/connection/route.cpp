@@ -48,7 +48,7 @@ private:
     Status openAtLastAddress(const Error &byName)
     {
         const QString name = byName.native == kHostGone
-            ? byName.message
+            ? QString(byName.message)
             : QStringLiteral("%1: its name no longer resolves").arg(m_key.toString());
         const QString last = QStringLiteral("%1, and its last IP address, %2,").arg(name, m_dialer.lastAddress());
         switch (m_dialer.tryLastAddress()) {

@@ -117,11 +117,11 @@ Status checkAccount(ServerJobs &jobs, const Entrance &entrance)
         });
     if (!isDenied.valueOr(false))
         return Done{};
-    return Error{ErrorCode::Conflict,
-                 QStringLiteral(
-                     "%1 denies the password that Baton has for the replication user %2. Correct it in the file "
-                     "of ReplicationCredentialsConfigFile and reload, or in the result of ReplicationCredentialsQuery")
-                     .arg(entrance.master.toString(), entrance.user)};
+    return Error{
+        ErrorCode::Conflict,
+        Phrase(u"%1 denies the password that Baton has for the replication user %2. Correct it in the file "
+               "of ReplicationCredentialsConfigFile and reload, or in the result of ReplicationCredentialsQuery")
+            .arg(entrance.master.toString(), entrance.user)};
 }
 
 } // namespace baton

@@ -39,7 +39,7 @@ std::optional<ServerTrial> trialOf(Session &session, const ServerVersion &versio
         return std::nullopt; // the probes tell of that
     ServerTrial trial;
     if (answer.sets.size() < 2) {
-        trial.refusal = answer.error ? answer.error->message : QString();
+        trial.refusal = answer.error ? answer.error->message : Phrase();
         return trial;
     }
     QStringList shown;

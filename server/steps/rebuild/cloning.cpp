@@ -126,11 +126,12 @@ Error notCompared(const Instance &copy, const Error &why)
     Error error = why.within(
         QStringLiteral("%1 has been copied, but cannot be compared with its master").arg(copy.key.toString()));
     if (copy.semiSync.replicaStatus && copy.replication.ioThread == ThreadState::Running)
-        error.message +=
-            QStringLiteral(
-                ". It was acknowledging for %1 after its start, so a new master may lack acknowledged commits that it has")
-                .arg(copy.replication.master.toString());
-    error.message += QStringLiteral(". Name the current master: rejoin -i %1 -d HOST:PORT").arg(copy.key.toString());
+        error.message = error.message
+            + QStringLiteral(
+                  ". It was acknowledging for %1 after its start, so a new master may lack acknowledged commits that it has")
+                  .arg(copy.replication.master.toString());
+    error.message =
+        error.message + QStringLiteral(". Name the current master: rejoin -i %1 -d HOST:PORT").arg(copy.key.toString());
     return error;
 }
 

@@ -18,7 +18,7 @@ bool isDeniedByMaster(const Step &step, const StepOutcome &outcome)
         return false;
     // Baton's own login gives 1045 too.
     const Error &error = outcome.status.error();
-    return error.reason.code == u"io-thread-error"
+    return error.reason.code() == u"io-thread-error"
         && (error.native == kAccessDenied || error.message.contains(u"(empty) username"));
 }
 

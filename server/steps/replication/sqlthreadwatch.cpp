@@ -169,7 +169,7 @@ StepOutcome SqlThreadWatch::report(StepOutcome outcome) const
     outcome.text += more;
     if (!outcome.status.ok()) {
         Error error = outcome.status.error();
-        error.message += more;
+        error.message = error.message + more;
         outcome.status = error;
     }
     return outcome;

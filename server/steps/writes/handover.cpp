@@ -121,7 +121,7 @@ static Error blockedByWriter(ServerJob &job, const Error &error)
 {
     const Error blocked = blockedBySessions(QStringLiteral("a session that ignores read_only writes on %1 (%2)"),
                                             job.instance.key, whoHoldsLocks(job.link, job.instance.version));
-    return error.within(blocked.message).because(blocked.reason.code, blocked.reason.args);
+    return error.within(blocked.message).because(blocked.reason.code(), blocked.reason.args());
 }
 
 /// For a writable MariaDB.
@@ -259,7 +259,7 @@ StepOutcome endWriting(ServerJob &job, const ServerJobs::Line &another, const Po
     (void)job.link.execute(QStringLiteral("SET SESSION lock_wait_timeout = DEFAULT"));
     if (fenced.ok())
         return {Done{}, endOpenTransactions(job.link, IdleReaders::Spared, fenced->text)};
-    const QString why = inTheWay.isEmpty() ? fenced.error().message
+    const QString why = inTheWay.isEmpty() ? QString(fenced.error().message)
                                            : QStringLiteral("these sessions cannot be ended: %1").arg(inTheWay);
     return failed({ErrorCode::Conflict,
                    QStringLiteral("%1 accepts writes as before: %2").arg(job.instance.key.toString(), why), 0});

@@ -49,7 +49,9 @@ inline constexpr QLatin1StringView kOpenAlertsUnder("baton/webhooks/alert/");
 
 /// Before a server's name: what probes have found beyond the columns of `database_instance`.
 inline constexpr QLatin1StringView kExtrasUnder("baton/servers/");
-/// Before a cluster's name: the service's analysis results, doctor results and Protection, for commands that run beside it.
+/// Before a cluster's name: its StoredAssessment.
+inline constexpr QLatin1StringView kAssessmentsUnder("baton/assessment/");
+/// Only earlier versions write these four.
 inline constexpr QLatin1StringView kFindingsUnder("baton/findings/");
 inline constexpr QLatin1StringView kChecksUnder("baton/checks/");
 inline constexpr QLatin1StringView kProtectionUnder("baton/protection/");
@@ -102,7 +104,8 @@ inline constexpr std::array kRecordKinds{
     RecordKind{kToldServersUnder,      true,      false,    Expiry::WhenServerIsForgotten},
     RecordKind{kOpenAlertsUnder,       true,      false,    Expiry::WhenEmpty},
     RecordKind{kExtrasUnder,           false,     false,    Expiry::WhenServerIsForgotten},
-    RecordKind{kFindingsUnder,         false,     false,    Expiry::Never}, // its writer deletes it, as the next three
+    RecordKind{kAssessmentsUnder,      false,     false,    Expiry::Never}, // the leader deletes it, as the next four
+    RecordKind{kFindingsUnder,         false,     false,    Expiry::Never},
     RecordKind{kChecksUnder,           false,     false,    Expiry::Never},
     RecordKind{kProtectionUnder,       false,     false,    Expiry::Never},
     RecordKind{kRehearsalKey,          false,     false,    Expiry::Never},

@@ -162,7 +162,7 @@ QString summaryText(const Explanation &told, const Assessment &assessment)
     constexpr qsizetype kMostTold = 3;
     QStringList sentences;
     for (const ClusterProblem &problem : assessment.problems.mid(0, kMostTold))
-        sentences << toText(problem.what);
+        sentences << toSentence(problem.what);
     if (const qsizetype more = assessment.problems.size() - kMostTold; more > 0)
         sentences << u"Further problems: %1."_s.arg(more);
     if (!sentences.isEmpty())

@@ -150,7 +150,7 @@ void writeExplanation(JsonWriter &out, const Explanation &told, const Result<Sta
     out.name("actions");
     writeAdmission(out, told);
     writeHistory(out, known, context);
-    out.text("recordError", history ? QString() : history.error().message);
+    out.text("recordError", history ? Phrase() : history.error().message);
     out.text("text", explanationText(told, known, context.now));
     out.endObject();
 }
@@ -234,8 +234,10 @@ void writeStep(JsonWriter &out, const StepRecord &record)
     writeKeyOrNull(out, "other", record.step.other);
     out.text("hooks", record.step.hooks);
     out.text("text", record.step.text);
-    out.text("why", record.step.why);
+    out.phrase("why", record.step.why);
     out.text("state", toString(record.state));
+    if (record.hasMissedDeadMaster())
+        out.flag("unreachable", true);
     out.text("startedAt", toIsoText(record.started));
     out.text("endedAt", toIsoText(record.ended));
     out.number("tookUs", record.took.count());

@@ -4,6 +4,7 @@
 
 import concurrent.futures
 import contextlib
+import json
 import pathlib
 import re
 import sqlite3
@@ -25,8 +26,11 @@ REPLICATED_RECORDS = ("SELECT * FROM kv_store WHERE store_key LIKE 'baton/jobs/%
 
 
 def as_all_versions_store_it(row: tuple) -> str:
-    """Each node computes a plan's hash, and version 0.9.0 leaves out the moves. Up to 0.11.0, nodes drop its cluster and epoch."""
-    text = re.sub(r'"(clusterId|epoch)": ?("\w+"|\d+), ?', "", str(row))
+    """Each node computes a plan's hash, and version 0.9.0 leaves out the moves. Up to 0.11.0, nodes drop its cluster, its epoch and
+    the codes of its texts."""
+    def known_members(members: dict) -> dict:
+        return {name: value for name, value in members.items() if name not in ("clusterId", "epoch") and not name.endswith("Phrase")}
+    text = str([json.dumps(json.loads(cell, object_hook=known_members)) if str(cell).startswith('{"') else cell for cell in row])
     found = re.search(r'"hash": ?"([0-9a-f]{64})"', text)
     return text.replace(found[1], "") if found else text
 

@@ -74,7 +74,7 @@ private Q_SLOTS:
     {
         ServiceFixture fixture;
         for (const QByteArray name : {"style.css", "icon.svg", "web.tsv", "service.tsv", "baton_zh_CN.ts",
-                                      "baton_zh_TW.ts", "Phrases.qml", "Plans.qml", "Findings.qml"})
+                                      "baton_zh_TW.ts", "verdicts.tsv", "Plans.qml"})
             QCOMPARE(fixture.get("/web/static/" + name).status, 200);
         for (const QByteArray name : {"absent.js", "..", "..%2Fweb%2Fmain.js", "index.html"})
             QCOMPARE(fixture.get("/web/static/" + name).status, 404);

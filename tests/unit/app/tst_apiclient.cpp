@@ -105,7 +105,7 @@ private Q_SLOTS:
         service.fields = sent.fields;
         const ApiAnswer answer = ask(service);
         QTEST(answer.outcome, "outcome");
-        QTEST(answer.message, "message");
+        QTEST(QString(answer.message), "message");
     }
 
     void whatIsSent()

@@ -23,6 +23,7 @@ baton_add_test(unit/background
     tst_pseudogtidwriter.cpp
     tst_readinesskeeper.cpp
     tst_reasonkeeper.cpp
+    tst_assessmentrecorder.cpp
     tst_recoverycount.cpp
     tst_refusedreceivers.cpp
     tst_rejoiner.cpp

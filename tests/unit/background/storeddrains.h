@@ -83,12 +83,12 @@ struct StoredDrains {
     QString drain(const QString &name, bool allowsUnprotected = false, const QString &confirmed = {})
     {
         const Result<DrainStatus> done = book.submit(drainOf(name), allowsUnprotected, confirmed);
-        return done ? QString() : done.error().message;
+        return done ? QString() : QString(done.error().message);
     }
     QString undrain(const QString &name, bool isPreview = false)
     {
         const Result<DrainStatus> done = book.undrain(drainOf(name).selection, QStringLiteral("bob"), isPreview);
-        return done ? QString() : done.error().message;
+        return done ? QString() : QString(done.error().message);
     }
     /// `1 a draining, 2 b safe`, or the error.
     static QString listOf(DrainBook &drains)
@@ -97,7 +97,7 @@ struct StoredDrains {
         QStringList parts;
         for (const DrainStatus &one : all.valueOr({}))
             parts << QStringLiteral("%1 %2 %3").arg(one.drain.id).arg(one.drain.selection.name, stateText(one));
-        return all ? parts.join(u", ") : all.error().message;
+        return all ? parts.join(u", ") : QString(all.error().message);
     }
     QString list() { return listOf(book); }
 };

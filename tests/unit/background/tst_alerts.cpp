@@ -77,7 +77,7 @@ private Q_SLOTS:
 
     void eachProblemHasARowAndEachRowAProblem()
     {
-        QFile file(u"model/assessment/wording.cpp"_s);
+        QFile file(u"model/base/phrasetable.cpp"_s);
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QString source = QString::fromUtf8(file.readAll());
         const QString problems = source.section(u"// Problems"_s, 1).section(u"// Only in previews"_s, 0, 0);

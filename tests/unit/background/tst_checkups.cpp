@@ -19,7 +19,6 @@ struct Ward {
     Recoveries store;
     FleetBuilder fleet;
     ServerBuilder &master = fleet.master(u"m"_s);
-    NotedChecks notes{store.db()};
     std::atomic<int> reads{0};
     Checkups checkups{store.db(), clock, [this](const InstanceKey &) { return session(); }, {}, {}};
 
@@ -60,10 +59,6 @@ private Q_SLOTS:
         Ward ward;
         ward.master.fails().server().observation.failingSince = ward.clock.now();
         QVERIFY(ward.says(u"unreachable"_s));
-        QVERIFY(ward.notes.all()->isEmpty());
-        ward.clock.pass(6s);
-        QVERIFY(ward.says(u"unreachable"_s));
-        QCOMPARE(ward.notes.all()->size(), 1);
         QCOMPARE(ward.reads.load(), 0);
     }
 
@@ -71,22 +66,12 @@ private Q_SLOTS:
     {
         Ward ward;
         const QList<Check> many(1000, {u"gtid"_s, CheckSeverity::Info, {keyOf(u"m"_s)}, u"stored"_s, u"r"_s});
-        QVERIFY(ward.notes.note(u"m:3306"_s, many, ward.clock.wall()).ok());
-        QVERIFY(ward.notes.note(u"gône:3306"_s, many.first(1), ward.clock.wall()).ok());
-        QVERIFY(ward.says(u"stored"_s, false) && ward.says(u"500 more results"_s, false));
+        QVERIFY(storeAssessment(ward.store.db(), u"m:3306"_s, {.checks = many}, ward.clock.wall()).ok());
+        QVERIFY(storeAssessment(ward.store.db(), u"gône:3306"_s, {.checks = many.first(1)}, ward.clock.wall()).ok());
+        QVERIFY(ward.says(u"stored"_s, false) && ward.says(u"872 more results"_s, false));
         QCOMPARE(ward.reads.load(), 0);
         QVERIFY(!ward.says(u"stored"_s));
-        QCOMPARE(ward.notes.all()->keys(), QStringList{u"m:3306"_s});
-    }
-
-    void shadowModeStoresNothing()
-    {
-        Ward ward;
-        Policy shadow;
-        shadow.noop = true;
-        ward.checkups.reconfigure(shadow);
-        QTRY_VERIFY(ward.says(u"sync_binlog=10"_s));
-        QVERIFY(ward.notes.all()->isEmpty());
+        QCOMPARE(ward.checkups.results().keys(), QStringList{u"m:3306"_s});
     }
 };
 

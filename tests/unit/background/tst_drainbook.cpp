@@ -108,7 +108,7 @@ private Q_SLOTS:
         StoredDrains drains;
         QCOMPARE(drains.drain(u"x"_s), u"no server and no node of Baton is on a host called x"_s);
         drains.baton.allKnowDrains = false;
-        QCOMPARE(drains.drain(u"a"_s), toText(Wording{u"drain-old-node"}));
+        QCOMPARE(drains.drain(u"a"_s), toSentence(Phrase{u"drain-old-node"}));
         drains.baton.allKnowDrains = drains.rules.policy.noop = true;
         QCOMPARE(drains.drain(u"a"_s), u"Baton runs with --noop and changes nothing"_s);
         QCOMPARE(drains.log.writes.load(), 0);
@@ -192,7 +192,7 @@ private Q_SLOTS:
         QCOMPARE(drains.book.undrain(second.selection, u"carl"_s, false).error().message,
                  u"host a has several drains, and none is yours; choose one: baton undrain --host a --owner anna, "
                  "baton undrain --host a --owner bob"_s);
-        QCOMPARE(drains.book.undrain(second.selection, u"bob"_s, true)->notes.value(0).args.value(1), u"anna"_s);
+        QCOMPARE(drains.book.undrain(second.selection, u"bob"_s, true)->notes.value(0).args().value(1), u"anna"_s);
         for (int repetition = 0; repetition < 2; ++repetition) {
             QCOMPARE(drains.undrain(u"a"_s), QString());
             QCOMPARE(drains.list(), u"1 a draining, 2 a returning"_s);

@@ -104,27 +104,6 @@ class TstReadinessKeeper : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void theLeaderNotesTheProtectionOfClustersWithAPolicy()
-    {
-        Room room({u"m"_s});
-        NotedProtection notes(room.store.db());
-        room.judged();
-        QVERIFY(notes.all()->isEmpty());
-        Policy policy = Room::policy();
-        policy.durability.byFilter.insert(u"*"_s, DurabilityPolicy::Strict);
-        room.keeper.reconfigure(policy);
-        room.keeper.tick(false);
-        QVERIFY(notes.all()->isEmpty());
-        const Readiness told = room.judged();
-        QVERIFY(notes.all()->value(told.clusterName) == told.protection);
-        QVERIFY(notes.note(told.clusterName, Protection(), {}).ok());
-        room.judged();
-        QVERIFY2(notes.all()->value(told.clusterName) == Protection(), "it has written again without a change");
-        room.fleet.clusters.clear();
-        room.judged();
-        QVERIFY(notes.all()->isEmpty());
-    }
-
     void aLargeClusterPausesUntilSomethingHappens()
     {
         Room room({});
@@ -260,8 +239,6 @@ private Q_SLOTS:
         QVERIFY(!told.ready());
         QVERIFY2(told.blockers.first().why.contains(u"mr:3306 refuses new connections: error 1045"_s),
                  qPrintable(told.blockers.first().why));
-        const auto noted = NotedRehearsal(room.store.db()).read();
-        QVERIFY2(noted.ok() && *noted == room.trials.found(), "commands are told the same");
         QTRY_COMPARE(room.connected.load(), 2); // the replica and the master
         const auto isTriedAgain = [&room] {     // half a minute after the first trial has ended
             room.clock.pass(31s);
@@ -297,10 +274,6 @@ private Q_SLOTS:
         QVERIFY(!room.keeper.all().first().ready());
         room.keeper.tick(false);
         QVERIFY(room.keeper.all().first().ready());
-        NotedRehearsal notes(room.store.db());
-        VERIFY_OK(notes.note({}, room.clock.wall())); // by the next leader
-        room.keeper.tick(true);
-        QVERIFY2(notes.read().valueOr({}) == room.trials.found(), "it leads again, and tells commands what it found");
         room.trials.stop();
     }
 
@@ -374,7 +347,7 @@ private Q_SLOTS:
         builder.master(u"m"_s).mariaDb(u"0-1-5"_s);
         builder.replica(u"r"_s).mariaDb(u"0-1-5"_s, u"0-1-5"_s);
         room.add(builder);
-        QTRY_VERIFY(room.judged().warnings.join(u' ').contains(u"admin"));
+        QTRY_VERIFY(room.judged().warnings.join(u" ").contains(u"admin"));
         room.trials.stop();
     }
 
@@ -402,20 +375,6 @@ private Q_SLOTS:
         };
         QVERIFY(isTold(false));
         QVERIFY(!isTold(true));
-    }
-
-    /// Commands go by what the backend says, which belongs to another service then.
-    void inShadowModeNothingIsNoted()
-    {
-        Room room({u"m"_s});
-        Policy shadow = Room::policy();
-        shadow.noop = true;
-        room.keeper.reconfigure(shadow);
-        room.keeper.tick(true);
-        QTRY_COMPARE(room.trials.found().servers.size(), 1);
-        room.keeper.tick(true);
-        QVERIFY(NotedRehearsal(room.store.db()).read().valueOr({}) == Rehearsal{});
-        room.trials.stop();
     }
 
     void anyActiveNodeMakesAClusterReady()

@@ -4,9 +4,7 @@
 #include "server/background/checks/reasonkeeper.h"
 #include "server/core/log.h"
 #include "tests/support/fleetbuilder.h"
-#include "tests/support/handclock.h"
 #include "tests/support/testmain.h"
-#include "tests/unit/store/tempstore.h"
 
 using namespace baton;
 using namespace baton::test;
@@ -14,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A dead master with its gate, and what is said of it in the log and to commands.
+/// A dead master with its gate, and what is said of it in the log.
 struct HeldMaster {
     HeldMaster()
     {
@@ -33,17 +31,13 @@ struct HeldMaster {
             views.append({finding, refusal.open() ? admit(finding, context, policy, at(2s)) : refusal});
         return views;
     }
-    /// What commands are told of the master.
-    FindingView noted() { return NotedFindings(store.db()).all().valueOr({}).value(keyOf(u"m"_s)); }
 
     FleetBuilder fleet;
     GateContext context;
     GateVerdict refusal; ///< of an attempt, when that was made
     Policy policy;
-    HandClock clock;
-    TempStore store;
     QStringList lines;
-    ReasonKeeper keeper{store.db(), clock, true, [this] { return findings(); }};
+    ReasonKeeper keeper{[this] { return findings(); }};
 };
 
 } // namespace
@@ -53,7 +47,7 @@ class TstReasonKeeper : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void logAndCommandsGiveTheApisReason()
+    void theLogGivesTheApisReason()
     {
         HeldMaster told;
         const FindingView api = told.findings().first();
@@ -62,12 +56,6 @@ private Q_SLOTS:
         QCOMPARE(told.lines, QStringList()); // the reason may change in a moment
         told.keeper.tick(true);
         QCOMPARE(told.lines, QStringList{u"DeadMaster on m:3306: "_s + verdictText(api)});
-        const FindingView noted = told.noted();
-        QCOMPARE(verdictText(noted), verdictText(api));
-        QCOMPARE(noted.gate.remedy, api.gate.remedy);
-        QCOMPARE(toString(noted.finding.code), toString(api.finding.code));
-        QCOMPARE(noted.finding.evidence.why, api.finding.evidence.why);
-        QCOMPARE(toString(noted.finding.evidence.verdict), toString(api.finding.evidence.verdict));
     }
 
     void eachReasonIsLoggedOnce()
@@ -78,7 +66,6 @@ private Q_SLOTS:
         QCOMPARE(told.lines.size(), 1);
         told.policy.recoverMasterFilters = {u"*"_s};
         told.keeper.tick(true);
-        QCOMPARE(toString(told.noted().gate.gate), u"evidence-lacking"_s); // commands need not wait
         told.keeper.tick(true);
         QCOMPARE(told.lines.size(), 2);
         told.context.inProgress = true;
@@ -87,22 +74,18 @@ private Q_SLOTS:
     }
 
     /// The texts have times in them. The log needs no second line for that, but a node that leads anew tells anew.
-    void commandsAreToldOfTheTimesThatPass()
+    void timesThatPassAreNoNewReason()
     {
         HeldMaster told;
         const auto waitsFor = [&told](const QString &time) {
-            told.refusal = {Gate::AntiFlapping, u"another one blocks it for "_s + time, {}};
-            told.refusal.whySaid = say("clear-the-way");
+            told.refusal = {Gate::AntiFlapping, {u"recovered-lately", {u"1"_s, u"shop"_s, time}}, {}};
         };
         waitsFor(u"20 s"_s);
         told.keeper.tick(true);
         told.keeper.tick(true);
         waitsFor(u"10 s"_s);
         told.keeper.tick(true);
-        QVERIFY(told.noted().gate.why.endsWith(u"20 s"));
-        told.clock.pass(10s);
         told.keeper.tick(true);
-        QVERIFY(told.noted().gate.why.endsWith(u"10 s"));
         QCOMPARE(told.lines.size(), 1);
         told.keeper.tick(false);
         told.keeper.tick(true);
@@ -118,39 +101,6 @@ private Q_SLOTS:
         told.keeper.tick(true);
         QCOMPARE(told.lines.size(), 1);
         QVERIFY2(told.lines.first().contains(u"by node2 since"), qPrintable(told.lines.first()));
-    }
-
-    void inShadowModeOnlyTheLogIsTold()
-    {
-        HeldMaster told;
-        told.keeper.tick(true);
-        told.lines.clear();
-        ReasonKeeper shadow(told.store.db(), told.clock, false, [] { return QList<FindingView>(); });
-        shadow.tick(true);
-        QVERIFY(told.noted().finding.key().isValid()); // the active node's
-        ReasonKeeper talking(told.store.db(), told.clock, false, [&told] { return told.findings(); });
-        talking.tick(true);
-        talking.tick(true);
-        QCOMPARE(told.lines.size(), 1);
-    }
-
-    void whatEndedOrAnotherNodeSaidIsForgotten()
-    {
-        HeldMaster told;
-        told.keeper.tick(false);
-        QVERIFY(!told.noted().finding.key().isValid());
-        told.keeper.tick(true);
-        QVERIFY(told.noted().finding.key().isValid());
-        ReasonKeeper next(told.store.db(), told.clock, true, [] { return QList<FindingView>(); });
-        next.tick(false);
-        QVERIFY(told.noted().finding.key().isValid());
-        next.tick(true);
-        QVERIFY(!told.noted().finding.key().isValid());
-        told.keeper.tick(false);
-        told.keeper.tick(true);
-        told.fleet = {};
-        told.keeper.tick(true);
-        QVERIFY(!told.noted().finding.key().isValid());
     }
 };
 

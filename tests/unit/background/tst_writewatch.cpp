@@ -111,7 +111,7 @@ class TstWriteWatch : public QObject
                          [this] { return fleet(); },
                          [this](const InstanceKey &server, const WriteTrouble &trouble) {
                              const std::lock_guard lock(mutex);
-                             told = server.host + u": "_s + (trouble ? trouble.text : u"well"_s);
+                             told = server.host + u": "_s + (trouble ? QString(trouble.text) : u"well"_s);
                          },
                          {true, {}, [this](const InstanceKey &key, const LinkOptions &) {
                               return std::make_unique<HinderedSession>(hindrance, key.host);

@@ -18,7 +18,7 @@ class TstCheckFlags : public QObject
             return arguments.error().message;
         const CommandSpec *spec = findCommand(arguments->command);
         const Status checked = spec ? checkFlags(*spec, *arguments) : Status(Done{});
-        return checked ? QString() : checked.error().message;
+        return checked ? QString() : QString(checked.error().message);
     }
 
 private Q_SLOTS:

@@ -45,7 +45,7 @@ class TstInit : public QObject
     QString masterOf(const char *address)
     {
         const Result<Instance> master = init::findWritableMaster(m_servers.value(at(address)), m_read);
-        return master ? master->key.host : master.error().message;
+        return master ? master->key.host : QString(master.error().message);
     }
 
     static QString oddText(QRandomGenerator &random)

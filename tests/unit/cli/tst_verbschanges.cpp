@@ -77,7 +77,7 @@ class TstVerbsChanges : public QObject
         json[u"hash"] = u"shown"_s;
         return json;
     }
-    static QByteArray switched(const ReasonCode &reason, const QString &message = u"Switched."_s)
+    static QByteArray switched(const Phrase &reason, const QString &message = u"Switched."_s)
     {
         return okResponse(message, R"({"SuccessorKey": )" + QByteArray(kNewMaster) + '}', reason);
     }
@@ -108,7 +108,7 @@ class TstVerbsChanges : public QObject
             if (path.contains(u"rolling-restart"))
                 return success(job(7, JobState::Done));
             if (path.contains(u"takeover"))
-                return switched({u"done"_s});
+                return switched({u"done"});
             return path.contains(u"recover") ? success(parsed(kNewMaster)) : success(QJsonObject());
         }
     };
@@ -244,7 +244,7 @@ private Q_SLOTS:
         const char *partly = "The change was made only in part. baton explain says what is left to do.\n";
         QTest::newRow("only new notes") << switched({u"done"_s, {u"db3 lags"_s, u"try rejoin -i db4:3306"_s}}) << 0
                                         << "Done. The master is now db2:3306.\nNote: try baton rejoin db4:3306\n";
-        QTest::newRow("in part") << switched({u"partly-done"_s}) << 1 << partly;
+        QTest::newRow("in part") << switched({u"partly-done"}) << 1 << partly;
         QTest::newRow("in part, by version 0.10.0") << switched({}, u"But: db3 (partly done)"_s) << 1 << partly;
         QTest::newRow("refused") << VerbSite::refusal("The plan has changed.") << 1 << "The plan has changed.\n";
     }
@@ -364,7 +364,7 @@ private Q_SLOTS:
             {"kind": "drain", "state": "started", "target": {"host": "db2", "port": 3306}}]}])");
         site.on("v2/plan/shown", "[]");
         site.service.others["plan=1"] = VerbSite::success(switchover());
-        site.service.others["confirm="] = switched({u"done"_s});
+        site.service.others["confirm="] = switched({u"done"});
         site.onRequest = [](const QString &path) {
             for (int turn = 0; turn < 3 && path.contains(u"confirm="); ++turn) {
                 StillTime::pass(4s);
@@ -384,7 +384,7 @@ private Q_SLOTS:
         site.on("instance/db3/3306", R"({"IsLastCheckValid": true})");
         site.on("instance/db3/3306", R"({"IsLastCheckValid": false})");
         site.service.others["plan=1"] = VerbSite::success(switchover());
-        site.service.others["confirm="] = switched({u"done"_s});
+        site.service.others["confirm="] = switched({u"done"});
         site.onRequest = [](const QString &path) {
             for (int turn = 0; turn < 3 && path.contains(u"confirm="); ++turn) {
                 StillTime::pass(4s);

@@ -102,7 +102,7 @@ private Q_SLOTS:
             if (arguments.durationIsTyped)
                 arguments.duration = duration;
             const auto made = clientPath(u"delay/{S}"_s, arguments);
-            return made ? *made : made.error().message;
+            return made ? *made : QString(made.error().message);
         };
         QCOMPARE(path(u"30"_s, {}), u"delay/30"_s);
         QCOMPARE(path(u"2h"_s, {}), u"delay/7200"_s);

@@ -192,7 +192,7 @@ void TstJsonReader::credentials()
     QFETCH(QString, found);
     const auto read = parseCredentials(text);
     QCOMPARE(read.ok() ? read->user + u'/' + (QStringList{read->password} + read->warnings).join(u", ")
-                       : read.error().message,
+                       : QString(read.error().message),
              found);
 }
 

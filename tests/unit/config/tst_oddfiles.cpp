@@ -106,7 +106,7 @@ void TstOddFiles::swappedValues()
 void TstOddFiles::hugeFilesAreRefused()
 {
     const Files files;
-    const auto refusal = [](const auto &result) { return result.ok() ? QString() : result.error().message; };
+    const auto refusal = [](const auto &result) { return result.ok() ? QString() : QString(result.error().message); };
     QVERIFY(files.load(QByteArray("{}").leftJustified(1 << 20)).ok());
     const QString huge = files.write("huge", QByteArray("{}").leftJustified((1 << 20) + 1));
     QVERIFY(refusal(loadSettings({huge}, files.environment)).contains(u"limit of 1 MiB"));

@@ -47,7 +47,7 @@ private Q_SLOTS:
             return;
         }
         const Result<QHostAddress> found = place->address();
-        QVERIFY2(found.ok(), qPrintable(found.ok() ? QString() : found.error().message));
+        QVERIFY2(found.ok(), qPrintable(found.ok() ? QString() : QString(found.error().message)));
         QCOMPARE(*found == QHostAddress(QHostAddress::Any) ? QStringLiteral("any") : found->toString(), address);
         QTEST(int(place->port), "port");
     }

@@ -120,9 +120,9 @@ struct DrainedShop {
 };
 
 /// `drain-strict m`
-inline QString codeAndArguments(const Wording &wording)
+inline QString codeAndArguments(const Phrase &wording)
 {
-    return (QStringList{wording.code.toString()} + wording.args).join(u' ').remove(QStringLiteral(":3306"));
+    return (QStringList{wording.code()} + QStringList(wording.args())).join(u' ').remove(QStringLiteral(":3306"));
 }
 
 struct DrainCase {

@@ -91,7 +91,7 @@ private Q_SLOTS:
             grow(fleet);
             fleet.find(skipped).server().marks.tags.insert(u"baton-skipped"_s, u"anna"_s);
             const Result<Plan> plan = planOf(fleet, words);
-            return plan.ok() ? stagesOf(*plan).first() : plan.error().message;
+            return plan.ok() ? stagesOf(*plan).first() : QString(plan.error().message);
         };
         QCOMPARE(firstStage(b, u"relocate a1 b"_s), u"Remember it: put-tag a1"_s);
         QCOMPARE(firstStage(b, u"relocate a b"_s), u"Remember it: put-tag a, put-tag a1, put-tag a2"_s);
@@ -104,7 +104,7 @@ private Q_SLOTS:
         FleetBuilder fleet;
         grow(fleet);
         const Result<Plan> plan = planOf(fleet, u"relocate a1 b"_s);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(stagesOf(*plan),
                  (QStringList{u"Stop IO threads: stop-receiver a1"_s,
                               u"Wait for the new source: await-received a1 -> b"_s, u"Move: point-to a1 -> b"_s}));
@@ -151,7 +151,7 @@ private Q_SLOTS:
             });
         }
         const Result<Plan> plan = planOf(fleet, u"regroup-replicas-bls a"_s);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(plan->order.destination, keyOf(u"a2"_s));
         QCOMPARE(toString(plan->method), u"same-log"_s);
         QCOMPARE(plan->moves, (QList<Move>{{keyOf(u"a1"_s), keyOf(u"a"_s), keyOf(u"a2"_s)}}));
@@ -168,7 +168,7 @@ private Q_SLOTS:
             s.instance.replication.retrievedGtid = upTo(200);
         });
         const Result<Plan> plan = planOf(fleet, u"regroup-replicas a"_s);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(movesOf(*plan), u"a1 a>a2"_s);
     }
 
@@ -212,7 +212,7 @@ private Q_SLOTS:
         if (!gtid)
             withoutGtid(fleet);
         const Result<Plan> plan = planOf(fleet, words);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QTEST(movesOf(*plan), "moves");
         // What is planned can be stored and read.
         const Result<Plan> read = planFromJson(toJson(*plan));
@@ -418,7 +418,7 @@ private Q_SLOTS:
         grow(fleet);
         withoutGtid(fleet);
         const Result<Plan> plan = planOf(fleet, u"repoint a1 b"_s);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(stagesOf(*plan),
                  (QStringList{u"Stop replication: stop-replication a1"_s, u"Move: point-to a1 -> b"_s}));
         const Result<Plan> again = planOf(fleet, u"repoint a1"_s);
@@ -447,8 +447,8 @@ private Q_SLOTS:
         const Result<Plan> plan = planOf(fleet, u"relocate-replicas a b"_s);
         QVERIFY(plan.ok());
         QCOMPARE(movesOf(*plan), u"a2 a>b"_s);
-        QVERIFY2(plan->warnings.join(u' ').contains(u"left where it is: a1:3306 does not respond"_s),
-                 qPrintable(plan->warnings.join(u' ')));
+        QVERIFY2(plan->warnings.join(u" ").contains(u"left where it is: a1:3306 does not respond"_s),
+                 qPrintable(plan->warnings.join(u" ")));
         QCOMPARE(plan->stages.first().steps.first().onFailure, OnFailure::LeaveTarget);
     }
 
@@ -459,7 +459,7 @@ private Q_SLOTS:
         fleet.find(b).with([](Server &s) { s.instance.gtidErrant = upTo(3, ServerBuilder::uuid(3)); });
         const Result<Plan> plan = planOf(fleet, u"relocate a1 b"_s);
         QVERIFY(plan.ok());
-        QVERIFY(plan->warnings.join(u' ').contains(u"has transactions of its own"_s));
+        QVERIFY(plan->warnings.join(u" ").contains(u"has transactions of its own"_s));
     }
 
     void whatADetachedReplicaHasReceivedIsNotLost()
@@ -494,7 +494,7 @@ private Q_SLOTS:
         for (const Move &move : done->moves)
             fleet.find(move.server.host).with([&](Server &s) { s.instance.replication.master = move.to; });
         const Result<Plan> back = planUndo(snapshotOf(fleet), *done, undo, {});
-        QVERIFY2(back.ok(), qPrintable(back.ok() ? QString() : back.error().message));
+        QVERIFY2(back.ok(), qPrintable(back.ok() ? QString() : QString(back.error().message)));
         QTEST(movesOf(*back), "moves");
     }
 

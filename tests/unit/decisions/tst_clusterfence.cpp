@@ -36,7 +36,7 @@ private Q_SLOTS:
         FleetBuilder fleet;
         build(fleet);
         const Result<Plan> plan = planned(fleet, u"fence"_s, b);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(
             stagesOf(*plan),
             (QStringList{u"Remember it!: put-tag a, put-tag m"_s, u"Stop writes!: end-writing a, end-writing m"_s}));
@@ -52,7 +52,7 @@ private Q_SLOTS:
             s.marks.downtime = Downtime{{}, kLostInRecovery.toString(), {}, {}};
         });
         const Result<Plan> plan = planned(fleet, u"unfence"_s, m);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(stagesOf(*plan),
                  (QStringList{u"Forget it!: delete-tag a, delete-tag m"_s, u"Allow writes!: set-writeable m"_s}));
         QCOMPARE(plan->warnings, QStringList{u"a:3306 stays as it is"_s});

@@ -91,7 +91,7 @@ private Q_SLOTS:
     void aPlan()
     {
         const Result<Plan> plan = planned([](FleetBuilder &) {}, PlanPhase::Whole);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(stagesOf(*plan),
                  (QStringList{u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s, u"Check again: checkpoint"_s,
                               u"Stop IO threads?: stop-receiver x, stop-receiver y"_s,
@@ -194,7 +194,7 @@ private Q_SLOTS:
     void whatCameByCoordinatesIsAppliedFirst()
     {
         const Result<Plan> plan = planned(onMariaDb);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(stagesOf(*plan).mid(0, 4),
                  (QStringList{u"Stop IO threads: stop-receiver x, stop-receiver y"_s,
                               u"Apply what it has received: drain x, drain y"_s,
@@ -207,8 +207,8 @@ private Q_SLOTS:
         const Result<Plan> plan = planned([](FleetBuilder &fleet) { byCoordinates(fleet, y); });
         QVERIFY(plan.ok());
         QCOMPARE(fatesOf(*plan), u"x reattached, y left"_s);
-        QVERIFY2(plan->warnings.join(u' ').contains(u"left where it is: y:3306 cannot continue below"_s),
-                 qPrintable(plan->warnings.join(u' ')));
+        QVERIFY2(plan->warnings.join(u" ").contains(u"left where it is: y:3306 cannot continue below"_s),
+                 qPrintable(plan->warnings.join(u" ")));
     }
 
     void belowWhomAPersonNames()

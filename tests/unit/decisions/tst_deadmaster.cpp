@@ -50,7 +50,7 @@ private Q_SLOTS:
         FleetBuilder fleet;
         feed(fleet, false);
         const Result<Plan> plan = planned(fleet);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(plan->kind, kDeadMasterKind);
         QCOMPARE(stagesOf(*plan).mid(2, 2),
                  (QStringList{u"Promote!: set-writeable a"_s,
@@ -65,7 +65,7 @@ private Q_SLOTS:
         const Planner planner = plannerForDeathOf(fleet.cluster(), *fleet.cluster().find(keyOf(m)));
         QCOMPARE(planner.kind, kDeadIntermediateKind);
         const Result<Plan> plan = planner.plan(fleet.cluster(), keyOf(m), {}, PlanPhase::AfterCheckpoint, {});
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(plan->kind, kDeadIntermediateKind);
         QCOMPARE(stagesOf(*plan).mid(2, 2),
                  (QStringList{u"Replicate from the external source!: point-to a -> elsewhere"_s,
@@ -85,7 +85,7 @@ private Q_SLOTS:
         fleet.replica(a, u"log"_s).gtids(upTo(99), upTo(99));
         fleet.replica(b, u"log"_s).gtids(upTo(100), upTo(100));
         const Result<Plan> plan = planned(fleet);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(fatesOf(*plan), u"b promoted, a reattached, log lost"_s);
         QVERIFY(stagesOf(*plan).contains(u"Re-attach: reset-replication b, point-to a -> b"_s));
     }
@@ -106,7 +106,7 @@ private Q_SLOTS:
         FleetBuilder fleet;
         makePair(fleet);
         const Result<Plan> plan = planned(fleet);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(plan->kind, kDeadCoMasterKind.toString());
         QCOMPARE(fatesOf(*plan), QStringLiteral("a reattached, c reattached, b promoted"));
         QVERIFY(stagesOf(*plan).contains(
@@ -139,7 +139,7 @@ private Q_SLOTS:
         policy.detachPromoted = true;
         const Result<Plan> plan = planned(fleet, policy);
         QVERIFY(stagesOf(*plan).contains(QStringLiteral("Detach the new master: detach-master-host a")));
-        QVERIFY(plan->warnings.join(u' ').contains(QStringLiteral("read-only and detached from its old master")));
+        QVERIFY(plan->warnings.join(u" ").contains(QStringLiteral("read-only and detached from its old master")));
     }
 
     void nobodyTakesOverInAFencedCluster()
@@ -342,7 +342,7 @@ private Q_SLOTS:
         }
         const Result<Plan> plan = planned(fleet);
         QVERIFY(plan.ok());
-        QVERIFY(plan->warnings.join(u' ').contains(u"semi-sync stays off on a:3306"_s));
+        QVERIFY(plan->warnings.join(u" ").contains(u"semi-sync stays off on a:3306"_s));
     }
 
     void afterTheCheckpoint()

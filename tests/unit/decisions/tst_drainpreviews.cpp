@@ -28,14 +28,14 @@ QStringList forecastOfDrain(DrainedShop &shop)
         parts << cluster.title;
         for (const ChangeOrder &order : cluster.changes)
             parts << order.server.host + u'>' + order.destination.host;
-        for (const Wording &note : cluster.notes)
-            parts << codeAndArguments(namesUnreliableServer(note) ? Wording{note.code, note.args.first(1)} : note);
+        for (const Phrase &note : cluster.notes)
+            parts << codeAndArguments(namesUnreliableServer(note) ? Phrase{note.code(), note.args().first(1)} : note);
         if (cluster.state == DrainState::Blocked)
             parts << u"blocked "_s + codeAndArguments(cluster.why).section(u": "_s, 0, 0);
         if (cluster.needsConsent)
             parts << u"needs consent"_s;
     }
-    for (const Wording &note : preview.notes + QList{preview.why})
+    for (const Phrase &note : preview.notes + QList{preview.why})
         parts << codeAndArguments(note);
     return parts;
 }
@@ -201,7 +201,7 @@ class TstDrainPreviews : public QObject
     {
         QStringList lines;
         for (const ClusterProblem &problem : drainProblems({status}, now).value(cluster))
-            lines << codeAndArguments(problem.what) + u": "_s + problem.action.code.toString();
+            lines << codeAndArguments(problem.what) + u": "_s + problem.action.code();
         return lines;
     }
 
@@ -226,10 +226,10 @@ private Q_SLOTS:
                          u"  Move c:3306 below m:3306."_s, u"  Switch over from m:3306 to b:3306."_s,
                          u"  Warning: Baton cannot read the my.cnf of m:3306. Without read_only=ON there, it accepts "
                          u"writes for a moment after its restart."_s,
-                         u"wiki: a:3307"_s, u"  Blocked: "_s + toText(Wording{u"drain-unknown-site", {u"b:3307"_s}}),
+                         u"wiki: a:3307"_s, u"  Blocked: "_s + toSentence(Phrase{u"drain-unknown-site", {u"b:3307"_s}}),
                          u"zoo: z:3306"_s, u"  No master and no replica has to move."_s,
-                         u"Warning: "_s + toText(Wording{u"drain-unplaced-nodes", {u"x"_s}}),
-                         u"Blocked: "_s + toText(Wording{u"drain-quorum", {u"1"_s, u"2"_s}})}));
+                         u"Warning: "_s + toSentence(Phrase{u"drain-unplaced-nodes", {u"x"_s}}),
+                         u"Blocked: "_s + toSentence(Phrase{u"drain-quorum", {u"1"_s, u"2"_s}})}));
         QCOMPARE(json[u"hash"].toString(), hashOf(preview));
         QCOMPARE(json[u"notes"].toArray().size(), 1);
         QVERIFY(json[u"danger"].isObject());

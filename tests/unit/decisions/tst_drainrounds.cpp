@@ -53,7 +53,7 @@ struct DrainedHost {
     {
         const DrainStatus status = round().status;
         return status.isReady ? u"ready"_s
-                              : u"%1 %2"_s.arg(status.why.code, status.clusters.value(0).why.code).trimmed();
+                              : u"%1 %2"_s.arg(status.why.code(), status.clusters.value(0).why.code()).trimmed();
     }
 };
 

@@ -147,7 +147,7 @@ private Q_SLOTS:
         const Result<Plan> plan = planned(fleet, {}, PlanPhase::AfterCheckpoint, a);
         QVERIFY2(plan.ok(), plan.ok() ? "" : qPrintable(plan.error().message));
         QCOMPARE(goesOnWith(*plan), QStringLiteral("reset-replication a"));
-        QVERIFY(plan->warnings.join(u' ').contains(QStringLiteral("a:3306 has replication filters of its own")));
+        QVERIFY(plan->warnings.join(u" ").contains(QStringLiteral("a:3306 has replication filters of its own")));
     }
 
     void aTreeThatOnlyHandsOnGetsNoOtherRoot()

@@ -304,8 +304,8 @@ private Q_SLOTS:
         QVERIFY2(verdict.why.contains(says), qPrintable(verdict.why));
         QCOMPARE(verdict.why.isEmpty(), verdict.open());
         if (verdict.gate != Gate::EvidenceLacking) { // that gate passes on the reasons of the evidence
-            QCOMPARE(toText(verdict.whySaid), verdict.why);
-            QCOMPARE(toText(verdict.remedySaid), verdict.remedy);
+            QCOMPARE(verdict.why.namedClauses().join(u"; "), verdict.why);
+            QCOMPARE(verdict.remedy.namedClauses().join(u"; "), verdict.remedy);
         }
         request.context.forced = true;
         QTEST(toString(request.admitted().gate), "forced");

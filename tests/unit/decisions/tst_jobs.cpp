@@ -43,7 +43,7 @@ class TstJobs : public QObject
             job.plan = plan.valueOr({});
             job.state = job.order.at == Wall{} ? JobState::Running : JobState::Scheduled;
             job.progress.since = now;
-            return plan.ok() ? QString() : plan.error().message;
+            return plan.ok() ? QString() : QString(plan.error().message);
         }
         void run(int seconds, const QString &until = {})
         {

@@ -152,7 +152,7 @@ private Q_SLOTS:
         policy.hasHooksToFetch = true;
         policy.mostLostTransactions = 0;
         const Result<Plan> first = planned(fleet, policy);
-        QVERIFY2(first.ok(), qPrintable(first.ok() ? QString() : first.error().message));
+        QVERIFY2(first.ok(), qPrintable(first.ok() ? QString() : QString(first.error().message)));
         QCOMPARE(stagesOf(*first).mid(2, 3),
                  (QStringList{u"Read the dead master's logs: fetch-from-logs a -> m"_s, u"Check again: checkpoint"_s,
                               u"Promote!?: set-writeable a"_s}));
@@ -167,7 +167,7 @@ private Q_SLOTS:
         refuses(afterwards(true), u"would lose at least 5 transactions, more than MaxLostTransactions allows (0)"_s);
         fleet.find(a).gtids(upTo(1008), upTo(5));
         const Result<Plan> last = afterwards(true);
-        QVERIFY2(last.ok(), qPrintable(last.ok() ? QString() : last.error().message));
+        QVERIFY2(last.ok(), qPrintable(last.ok() ? QString() : QString(last.error().message)));
         QCOMPARE(last->knownLoss, 0);
         QVERIFY(!stagesOf(*last).join(u' ').contains(u"fetch-from-logs"));
     }
@@ -203,7 +203,7 @@ private Q_SLOTS:
         build(fleet, upTo(1000), upTo(1008), upTo(5));
         fleet.replica(b).gtids(upTo(1008), upTo(1008)).rule(PromotionRule::MustNot);
         const Result<Plan> plan = planned(fleet);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(plan->knownLoss, 0);
     }
 

@@ -94,7 +94,7 @@ private Q_SLOTS:
     void aReadOnlyMasterTakesWritesAgain()
     {
         const Result<Plan> plan = opened([](FleetBuilder &) {}, PlanPhase::Whole);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(
             stagesOf(*plan),
             (QStringList{u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s, u"Check again: checkpoint"_s,

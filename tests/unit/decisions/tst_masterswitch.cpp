@@ -70,7 +70,7 @@ private Q_SLOTS:
         FleetBuilder fleet;
         live(fleet);
         const Result<Plan> plan = switched(fleet, a);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(stagesOf(*plan),
                  (QStringList{u"Stop IO threads: stop-receiver b, stop-receiver c"_s,
                               u"Wait for the new source: await-received b -> a, await-received c -> a"_s,
@@ -136,7 +136,7 @@ private Q_SLOTS:
         const auto warnings = [&fleet](const ProxyUse &proxy) {
             Policy policy;
             policy.proxies = {proxy};
-            return withHeldTraffic(*switched(fleet, a), {}, policy).warnings.join(u'\n');
+            return withHeldTraffic(*switched(fleet, a), {}, policy).warnings.join(u"\n");
         };
         QVERIFY(warnings({}).contains(u"only the leader"));
         QVERIFY(warnings({{}, {u"HAProxyHoldTraffic"_s}}).endsWith(u"set HAProxyHoldTraffic"));
@@ -149,7 +149,7 @@ private Q_SLOTS:
         live(fleet);
         const Result<Plan> plan = switched(fleet, a, kSwitchCommand);
         QVERIFY(plan.ok());
-        QVERIFY(plan->warnings.join(u' ').contains(u"will point to a:3306 and not replicate"_s));
+        QVERIFY(plan->warnings.join(u" ").contains(u"will point to a:3306 and not replicate"_s));
         const qsizetype attaches = stagesOf(*plan).indexOf(u"Attach as a replica: attach m -> a"_s);
         QVERIFY(attaches >= 0);
         QCOMPARE(plan->stages.at(attaches).steps.first().starts, Threads::None);
@@ -216,10 +216,10 @@ private Q_SLOTS:
             fleet.find(name).with([](Server &s) { semiSync(s, false); });
         make(fleet);
         const Result<Plan> plan = switched(fleet, a);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         const QString stages = stagesOf(*plan).join(u'\n');
         QVERIFY2(stages.contains(u"enable-semi-sync a"_s) == says.isEmpty(), qPrintable(stages));
-        QVERIFY2(plan->warnings.join(u' ').contains(says), qPrintable(plan->warnings.join(u' ')));
+        QVERIFY2(plan->warnings.join(u" ").contains(says), qPrintable(plan->warnings.join(u" ")));
     }
 
     void refuses_data()
@@ -287,7 +287,7 @@ private Q_SLOTS:
         live(fleet);
         const Result<Plan> plan =
             planChange(attachedLately(fleet, a), {kSwitchAutoCommand.toString(), keyOf(asked), keyOf(a)}, Policy());
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(plan->oldMaster, keyOf(m));
         QCOMPARE(fatesOf(*plan), u"a promoted, b reattached, c reattached"_s);
     }
@@ -321,9 +321,9 @@ private Q_SLOTS:
         live(fleet);
         fleet.find(b).fails().with([](Server &s) { s.marks.downtime = Downtime{}; });
         const Result<Plan> plan = switched(fleet, a);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QVERIFY(fatesOf(*plan).contains(u"b left"_s));
-        QVERIFY(plan->warnings.join(u' ').contains(u"left where it is: b:3306"_s));
+        QVERIFY(plan->warnings.join(u" ").contains(u"left where it is: b:3306"_s));
     }
 
     void soMayOneThatHasOtherMasters()
@@ -337,7 +337,7 @@ private Q_SLOTS:
             s.instance.otherChannels = {side};
         });
         const Result<Plan> plan = switched(fleet, a);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QVERIFY(fatesOf(*plan).contains(u"b left"_s));
     }
 
@@ -352,13 +352,13 @@ private Q_SLOTS:
             s.instance.gtidErrant = upTo(1, ServerBuilder::uuid(3));
         });
         const Result<Plan> plan = switched(fleet, a, kForceTakeoverCommand);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         const QStringList stages = stagesOf(*plan);
         QVERIFY(stages.contains(u"Stop writes: end-writing m -> a"_s));
         QVERIFY(stages.filter(u"await-writers"_s).isEmpty() && stages.filter(u"Graceful"_s).isEmpty());
         QVERIFY(!stages.filter(u"OnFailureDetectionProcesses"_s).isEmpty());
         QVERIFY(fatesOf(*plan).contains(u"b left"_s));
-        const QString warnings = plan->warnings.join(u' ');
+        const QString warnings = plan->warnings.join(u" ");
         QVERIFY2(warnings.contains(u"a:3306 has transactions of its own, which go to every server"_s),
                  qPrintable(warnings));
         QCOMPARE(switched(fleet, {}, kForceFailoverCommand)->successor, keyOf(c));
@@ -379,7 +379,7 @@ private Q_SLOTS:
             });
         fleet.find(a).with([](Server &s) { s.instance.replication = {}; });
         const Result<Plan> back = planUndo(snapshotOf(fleet), *done, undo, {});
-        QVERIFY2(back.ok(), qPrintable(back.ok() ? QString() : back.error().message));
+        QVERIFY2(back.ok(), qPrintable(back.ok() ? QString() : QString(back.error().message)));
         QCOMPARE(back->successor, keyOf(m));
         QCOMPARE(back->order, undo);
     }

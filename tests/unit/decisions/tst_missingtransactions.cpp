@@ -41,7 +41,7 @@ class TstMissingTransactions : public QObject
         Policy policy;
         policy.hasHooksToRebuild = true;
         const Result<Plan> plan = planChange(snapshotOf(old, now), order, policy);
-        return plan.ok() ? QString() : plan.error().message;
+        return plan.ok() ? QString() : QString(plan.error().message);
     }
 
     static QString refusalOfRejoin(const Server &former, const QString &purged = {})
@@ -52,7 +52,7 @@ class TstMissingTransactions : public QObject
     static QString refusalOfRepair(const FleetBuilder &fleet)
     {
         const Result<Plan> plan = planNonWriteableMaster(fleet.cluster(), keyOf(m), Policy(), PlanPhase::Whole, {});
-        return plan.ok() ? QString() : plan.error().message;
+        return plan.ok() ? QString() : QString(plan.error().message);
     }
 
     static void makeReadOnly(Server &server) { server.instance.readOnly = true; }
@@ -146,7 +146,7 @@ private Q_SLOTS:
             replica.observation.past = pastAfter(before, replica.instance);
             const Result<Plan> plan =
                 planChange(snapshotOf(fleet), {u"graceful-master-takeover-auto"_s, keyOf(m), keyOf(a)}, Policy());
-            return plan.ok() ? QString() : plan.error().message;
+            return plan.ok() ? QString() : QString(plan.error().message);
         };
         QCOMPARE(refusal(), QString());
         replica.instance.gtidBinlogState = u"0-2-80,0-1-120"_s;
@@ -227,7 +227,7 @@ private Q_SLOTS:
         fleet.master(m).gtids(upTo(80)).with(makeReadOnly);
         fleet.replica(a).gtids(upTo(100));
         const Result<Plan> plan = planChange(snapshotOf(fleet), {u"set-writeable"_s, keyOf(m)}, Policy());
-        QVERIFY(plan.ok() && plan->warnings.join(u' ').contains(u"has lost transactions"));
+        QVERIFY(plan.ok() && plan->warnings.join(u" ").contains(u"has lost transactions"));
         const ChangeOrder automatic = automaticOrder(Orderer::Baton, u"set-writeable"_s, keyOf(m));
         QVERIFY(!planChange(snapshotOf(fleet), automatic, Policy()).ok());
     }

@@ -28,7 +28,7 @@ class TstMixedLinks : public QObject
     static QString beginningOf(const FleetBuilder &fleet)
     {
         const Result<Plan> plan = planned(fleet, {}, PlanPhase::Whole);
-        return plan.ok() ? stagesOf(*plan).join(u'\n').section(u"Check again"_s, 0, 0) : plan.error().message;
+        return plan.ok() ? stagesOf(*plan).join(u'\n').section(u"Check again"_s, 0, 0) : QString(plan.error().message);
     }
 
 private Q_SLOTS:

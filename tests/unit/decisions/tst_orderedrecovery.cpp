@@ -38,11 +38,11 @@ private Q_SLOTS:
         FleetBuilder fleet;
         die(fleet);
         const Result<Plan> plan = ordered(fleet, kRecoverCommand, b);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(plan->successor, keyOf(b));
         QVERIFY(!plan->isSwitch() && plan->isByHand());
         QCOMPARE(fatesOf(*plan), u"a reattached, b promoted, c reattached"_s);
-        QVERIFY(plan->warnings.join(u' ').contains(u"be sure that nobody writes there"_s));
+        QVERIFY(plan->warnings.join(u" ").contains(u"be sure that nobody writes there"_s));
         const Result<Plan> stored = planFromJson(toJson(*plan));
         QVERIFY(stored.ok());
         QCOMPARE(stored->order, plan->order);
@@ -66,7 +66,7 @@ private Q_SLOTS:
         fleet.find(m).gtids(upTo(103)).with([](Server &s) { s.observation.lastComplete = kNever; });
         refuses(planned(fleet), u"accept the loss: recover -i m:3306"_s);
         const Result<Plan> plan = ordered(fleet, kRecoverCommand);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(plan->knownLoss, 3);
     }
 
@@ -76,7 +76,7 @@ private Q_SLOTS:
         die(fleet);
         fleet.find(c).fails().with([](Server &s) { s.instance.replication.ioThread = ThreadState::Running; });
         const Result<Plan> plan = ordered(fleet, kRecoverCommand);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(fatesOf(*plan), u"a promoted, b reattached, c lost"_s);
     }
 
@@ -87,9 +87,9 @@ private Q_SLOTS:
         fleet.find(a).with([](Server &s) { s.instance.replication.ioThread = ThreadState::Running; });
         refuses(ordered(fleet, kRecoverCommand), u"it may be up, because replicas are connected to it: a:3306. If"_s);
         const Result<Plan> plan = ordered(fleet, kForceFailoverCommand);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(plan->kind, u"dead-master"_s);
-        QVERIFY(plan->warnings.join(u' ').contains(u"may be up and accept writes that will be missing"_s));
+        QVERIFY(plan->warnings.join(u" ").contains(u"may be up and accept writes that will be missing"_s));
     }
 };
 

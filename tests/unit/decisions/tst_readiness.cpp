@@ -121,7 +121,7 @@ private Q_SLOTS:
         day.rehearsal.servers[keyOf(b)].lockHolders = u"session 7"_s;
         const Readiness told = day.readiness().value_or(Readiness());
         QVERIFY(told.ready());
-        QCOMPARE(told.warnings.filter(u"it is held by session 7"_s).size(), 1);
+        QCOMPARE(QStringList(told.warnings).filter(u"it is held by session 7"_s).size(), 1);
     }
 
     /// As after `forget` of a dead master: its replicas still name it.

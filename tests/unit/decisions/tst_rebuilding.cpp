@@ -46,7 +46,7 @@ class TstRebuilding : public QObject
     }
     static QString donorOf(const Result<Plan> &plan)
     {
-        return plan.ok() ? plan->stages.first().steps.first().other.host : plan.error().message;
+        return plan.ok() ? plan->stages.first().steps.first().other.host : QString(plan.error().message);
     }
     /// A MariaDB's gtid_slave_pos and gtid_binlog_state. The last entry of the two is its position.
     static Untidy mariaDb(const QString &name, const QString &applied, const QString &logged,
@@ -118,7 +118,7 @@ private Q_SLOTS:
     void itIsCopiedFromAReplicaOfItsSuccessorAndFollowsThatOne()
     {
         const Result<Plan> plan = planned(none);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(stagesOf(*plan),
                  (QStringList{u"Copy the data!: clone m -> b"_s, u"Verify the copy: await-copy m -> a, delete-tag m"_s,
                               u"Attach as a replica: attach m -> a"_s, u"End its downtime: end-downtime m"_s}));
@@ -139,7 +139,7 @@ private Q_SLOTS:
         Policy byHooks;
         byHooks.hasHooksToRebuild = true;
         const Result<Plan> plan = planChange(snapshotOf(servers), {kRebuildCommand.toString(), keyOf(a)}, byHooks);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         const Step &attach = plan->stages.at(plan->stages.size() - 2).steps.first();
         QVERIFY(attach.kind == StepKind::Attach);
         QCOMPARE(attach.by.host, m);
@@ -182,7 +182,7 @@ private Q_SLOTS:
     void oneThatHasNothingMoreIsCopiedAllTheSame()
     {
         const Result<Plan> plan = planned([](FleetBuilder &former) { former.find(m).gtids(upTo(100)); });
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(plan->knownLoss, 0);
         QCOMPARE(plan->warnings,
                  QStringList{u"m:3306 has no transaction that a:3306 lacks. Unless its rows differ, or the binary "
@@ -195,7 +195,7 @@ private Q_SLOTS:
         policy.hasHooksToRebuild = true;
         const auto old = [](Server &s) { s.instance.version = ServerVersion::parse(u"5.7.44"_s, u"Community"_s); };
         const Result<Plan> plan = planned(with(m, old), with(a, old), {}, policy);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(stagesOf(*plan).first(), u"Copy the data!: run-hooks RebuildOldMasterProcesses m -> b"_s);
         QCOMPARE(plan->stages.first().steps.first().text, u"%1:101-103"_s.arg(u));
         QCOMPARE(plan->stages.first().steps.first().budget, kCopyBudget);
@@ -304,7 +304,7 @@ private Q_SLOTS:
         const Status may = canClone(runs(m, server), runs(a, donor));
         QCOMPARE(may.ok(), says.isEmpty());
         QVERIFY2(may.ok() || may.error().message.contains(says),
-                 qPrintable(may.ok() ? QString() : may.error().message));
+                 qPrintable(may.ok() ? QString() : QString(may.error().message)));
     }
 
     void nobodyIsCopiedToFollowADeadMaster()
@@ -316,7 +316,7 @@ private Q_SLOTS:
     void afterItsRestartItIsNoSemiSyncMaster()
     {
         const Result<Plan> plan = planned(with(m, [](Server &s) { s.instance.semiSync.available = true; }));
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QVERIFY(stagesOf(*plan).contains(u"Disable semi-sync as master: change-semi-sync m -> a"_s));
     }
 

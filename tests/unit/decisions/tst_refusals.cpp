@@ -35,7 +35,7 @@ private Q_SLOTS:
         Policy policy;
         policy.pseudoGtid.emplace();
         const Result<Plan> plan = planned(fleet, policy);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(fatesOf(*plan), QStringLiteral("a promoted, b reattached"));
         const QStringList stages = stagesOf(*plan);
         QVERIFY(stages.contains(QStringLiteral("Stop replication: stop-replication b")));

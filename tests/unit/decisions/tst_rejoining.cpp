@@ -39,7 +39,7 @@ private Q_SLOTS:
     void itFollowsItsSuccessor()
     {
         const Result<Plan> plan = planned([](FleetBuilder &) {});
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(stagesOf(*plan),
                  (QStringList{u"Attach as a replica: attach m -> a"_s, u"End its downtime: end-downtime m"_s}));
         QCOMPARE(plan->stages.first().steps.first().by,
@@ -97,12 +97,12 @@ private Q_SLOTS:
             return planChange(fleet(below), {command.toString(), keyOf(c), {}}, Policy());
         };
         const Result<Plan> plan = plannedFor(upTo(100), kRejoinCommand);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(plan->summary, u"Move c:3306 from m:3306 below a:3306."_s);
         QCOMPARE(stagesOf(*plan).last(), u"End its downtime: end-downtime c"_s);
         refuses(plannedFor(upTo(103), kRejoinCommand), u"c:3306 has transactions that a:3306 lacks, 3 in all"_s);
         const Result<Plan> copy = plannedFor(upTo(103), u"rebuild");
-        QVERIFY2(copy.ok(), qPrintable(copy.ok() ? QString() : copy.error().message));
+        QVERIFY2(copy.ok(), qPrintable(copy.ok() ? QString() : QString(copy.error().message)));
         QCOMPARE(stagesOf(*copy).first(2),
                  (QStringList{u"Stop its replication: stop-replication c"_s, u"Copy the data!: clone c -> b"_s}));
     }
@@ -190,7 +190,7 @@ private Q_SLOTS:
             });
         };
         const Result<Plan> plan = planChange(fleet(lost), {u"gtid-errant-inject-empty"_s, keyOf(m), {}}, Policy());
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(stagesOf(*plan), (QStringList{u"Inject empty transactions: inject-empty a"_s}));
         QCOMPARE(plan->stages.first().steps.first().text, u"%1:101-103"_s.arg(u));
     }

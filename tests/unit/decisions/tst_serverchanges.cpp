@@ -102,7 +102,7 @@ private Q_SLOTS:
         QFETCH(QString, value);
         QFETCH(QString, steps);
         const Result<Plan> plan = planned(make, QString::fromLatin1(QTest::currentDataTag()), of, value);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QStringList done;
         for (const QString &stage : stagesOf(*plan))
             done << stage.section(u": "_s, 1);
@@ -248,7 +248,7 @@ private Q_SLOTS:
         QFETCH(QString, value);
         const QString command = QString::fromLatin1(QTest::currentDataTag()).section(u' ', 0, 0);
         const Result<Plan> plan = planned(make, command, of, value);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QString last;
         for (const Stage &stage : plan->stages) {
             for (const Step &step : stage.steps)
@@ -263,7 +263,7 @@ private Q_SLOTS:
             fleet.find(a).threads(ThreadState::Stopped, ThreadState::Stopped);
         };
         const Result<Plan> plan = planned(stopped, u"delay-replication"_s, a, u"600"_s);
-        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(stagesOf(*plan).last(), u"Change its replication settings: set-delay a"_s);
     }
 
@@ -363,7 +363,7 @@ private Q_SLOTS:
         QVERIFY(plan.ok());
         QCOMPARE(plan->outage, kUntilEnded);
         const Result<Plan> two = planned([](FleetBuilder &) {}, u"set-writeable"_s, a, {});
-        QVERIFY(two->warnings.join(u' ').contains(u"its master m:3306 accepts writes as well"_s));
+        QVERIFY(two->warnings.join(u" ").contains(u"its master m:3306 accepts writes as well"_s));
     }
 
     void theOrderIsACommandThatDoesTheSame()

@@ -22,7 +22,7 @@ private Q_SLOTS:
         const auto vetoes = [&] {
             QStringList all;
             for (const Candidate &one : rankCandidates(fleet.cluster(), keyOf(QStringLiteral("m")), policy))
-                all << (one.eligible ? QString() : one.why);
+                all << (one.eligible ? Phrase() : one.why);
             return all;
         };
         const QString unknown = QStringLiteral("the region of %1 is unknown (PreventCrossRegionMasterFailover)");

@@ -44,7 +44,7 @@ class TstClusterRecords : public QObject
     static QString refusalOfFailover(F &f, const char *failed)
     {
         const Result<Plan> plan = planDeadMaster(f.tree(failed), F::key(failed), Policy(), PlanPhase::Whole, {});
-        return plan.ok() ? QString() : plan.error().reason.code;
+        return plan.ok() ? QString() : plan.error().reason.code();
     }
 
 private Q_SLOTS:
@@ -227,7 +227,7 @@ private Q_SLOTS:
             const ChangeOrder order =
                 automaticOrder(Orderer::RejoinOldMaster, kRebuildCommand.toString(), F::key("a"), F::key("b"));
             const Result<Plan> plan = planChange(*f.fleet(), order, policy);
-            return plan.ok() ? QString() : plan.error().reason.code;
+            return plan.ok() ? QString() : plan.error().reason.code();
         };
         QCOMPARE(refusal(), u"detached-has-more"_s);
         f.probe("b", {F::writable});

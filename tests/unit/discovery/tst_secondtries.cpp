@@ -96,7 +96,7 @@ private Q_SLOTS:
         order.lossNoticed = at(5s);
         const ProbeDone done = together ? askAmongOthers(order) : askAlone(order);
         QVERIFY2(done.result.complete && !done.result.waits,
-                 qPrintable(done.result.error ? done.result.error->message : QString()));
+                 qPrintable(done.result.error ? QString(done.result.error->message) : QString()));
         QCOMPARE(done.result.instance.serverId, 7U);
         QVERIFY(done.times.lossNoticed == at(5s));
         QCOMPARE(done.channel->unanswered, 0U);
@@ -225,7 +225,7 @@ private Q_SLOTS:
         });
         const Result<bool> same = isOneServer(
             one.key(), other.key(), [](const InstanceKey &key) { return std::make_unique<Link>(key, waitingLong()); });
-        const QString text = !same.ok() ? same.error().message : *same ? u"same"_s : u"different"_s;
+        const QString text = !same.ok() ? QString(same.error().message) : *same ? u"same"_s : u"different"_s;
         QVERIFY2(text.endsWith(found), qPrintable(text));
     }
 };

@@ -41,7 +41,7 @@ class TstEnforcedSemiSync : public QObject
                     steps << step.target.host + u' ' + step.text;
             }
         }
-        return plan.ok() ? steps.join(u", ") : plan.error().message;
+        return plan.ok() ? steps.join(u", ") : QString(plan.error().message);
     }
 
     const QString switchover = u"graceful-master-takeover-auto"_s, restart = u"restart-replica"_s;

@@ -32,7 +32,7 @@ class TstManagedPlans : public QObject
         return planDeadMaster(c.cluster(), keyOf(u"m"_s), c.policy, PlanPhase::Whole, terms);
     }
 
-    static QString refusalOf(const Result<Plan> &plan) { return plan.ok() ? QString() : plan.error().message; }
+    static QString refusalOf(const Result<Plan> &plan) { return plan.ok() ? QString() : QString(plan.error().message); }
 
     /// The steps of these kinds up to the promotion. `!` marks one whose failure ends the plan.
     static QString stepsOf(const Plan &plan, const QList<StepKind> &kinds)
@@ -91,7 +91,7 @@ private Q_SLOTS:
         const Result<Plan> plan = failover(c);
         QCOMPARE(refusalOf(plan), QString());
         QVERIFY(stepsOf(*plan, kFencing).contains(u"detach-master-host b!"));
-        QVERIFY(plan->warnings.join(u' ').contains(u"a:3306 will commit alone"));
+        QVERIFY(plan->warnings.join(u" ").contains(u"a:3306 will commit alone"));
     }
 
     void aPersonWhoAcceptsTheLossIsToldWhatIsUnknown()
@@ -105,7 +105,7 @@ private Q_SLOTS:
         QCOMPARE(refusalOf(plan), QString());
         QVERIFY(!masterChangeFrom(plan->masterChange).needsProof);
         QVERIFY(plan->unknownLoss.value_or(QString()).contains(u"may be only on b:3306"));
-        QVERIFY(plan->warnings.join(u' ').contains(u"two masters"));
+        QVERIFY(plan->warnings.join(u" ").contains(u"two masters"));
     }
 
     void aReplicaThatHasLeftIsNotCalledUnreachable()
@@ -213,10 +213,10 @@ private Q_SLOTS:
         c.instance("b").semiSync.replicaEnabled = c.instance("b").semiSync.replicaStatus = false;
         const Plan plan = change(c, u"relocate"_s, "a", "b").valueOr({});
         QCOMPARE(stepsOf(plan, kFencing), u"change-semi-sync b!, point-to a!");
-        QVERIFY(plan.warnings.join(u' ').contains(u"cannot fail over if that data centre is lost"));
+        QVERIFY(plan.warnings.join(u" ").contains(u"cannot fail over if that data centre is lost"));
         c.record.policy = DurabilityPolicy::Strict;
         QVERIFY(refusalOf(change(c, u"relocate"_s, "a", "b")).contains(u"no replica could acknowledge"));
-        QVERIFY(change(c, u"stop-replica"_s, "a").valueOr({}).warnings.join(u' ').contains(u"will wait"));
+        QVERIFY(change(c, u"stop-replica"_s, "a").valueOr({}).warnings.join(u" ").contains(u"will wait"));
     }
 
     void strictRefusesToMakeTheLastReplicaUnfit()
@@ -239,7 +239,7 @@ private Q_SLOTS:
         c.instance("b").replication.sqlDelay = 60;
         const Plan plan = change(c, u"stop-replica"_s, "a").valueOr({});
         QCOMPARE(stepsOf(plan, kFencing), u"change-semi-sync m");
-        QVERIFY(plan.warnings.join(u' ').contains(u"m:3306 will commit alone"));
+        QVERIFY(plan.warnings.join(u" ").contains(u"m:3306 will commit alone"));
         const Step &first = plan.stages.first().steps.first();
         QVERIFY(recordBeforeStep(c.record, first.target, plan, first, c.instance("m"))->phase
                 == DurabilityPhase::Alone);

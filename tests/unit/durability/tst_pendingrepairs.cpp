@@ -64,7 +64,7 @@ class TstPendingRepairs : public QObject
             for (const Step &step : stage.steps)
                 kinds << toString(step.kind);
         }
-        return plan.ok() ? kinds.join(u' ') : plan.error().message;
+        return plan.ok() ? kinds.join(u' ') : QString(plan.error().message);
     }
 
 private Q_SLOTS:

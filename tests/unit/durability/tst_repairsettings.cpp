@@ -64,7 +64,7 @@ class TstRepairSettings : public QObject
                 steps << QStringList{toString(step.kind), step.other.host, text, threads}.join(u' ').simplified();
             }
         }
-        return plan.ok() ? steps.join(u", ") : plan.error().message;
+        return plan.ok() ? steps.join(u", ") : QString(plan.error().message);
     }
     static QString planned(const Cluster &cluster, const InstanceKey &server, const PendingRepair &repair)
     {

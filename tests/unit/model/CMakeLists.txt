@@ -4,7 +4,7 @@ baton_add_test(unit/model
   SOURCES
     tst_clienttrouble.cpp
     tst_clusternaming.cpp
-    tst_codecs.cpp
+    tst_codecs.cpp tst_phrase.cpp
     tst_coordinates.cpp
     tst_errant.cpp
     tst_errantgtids.cpp

@@ -239,14 +239,14 @@ private Q_SLOTS:
     {
         Evidence evidence;
         evidence.verdict = EvidenceVerdict::MasterDead;
-        evidence.why = u"2 of 2 replicas testify"_s;
         evidence.remedy = u"none needed"_s;
         evidence.lostAt = kNow - 250ms;
         evidence.receiverTest = key("db3");
         evidence.witnesses = {{key("db2"), Testimony::MasterDead, u"2003 since 0.2 s"_s, 1500us}};
-        evidence.whySaid = {{u"tested"_s, {u"db2:3306 (2003)"_s, u"1"_s}}, {u"no-test"_s, {}}};
+        evidence.why =
+            Phrase(u"tested", {u"db2:3306 (2003)"_s, u"1"_s}).then({u"no-test"}).worded(u"2 of 2 replicas testify"_s);
         GateVerdict gate{Gate::AntiFlapping, u"a recovery is too recent"_s, u"acknowledge it"_s, 60s};
-        gate.remedySaid = {{u"acknowledge"_s, {}}};
+        gate.remedy = Phrase(u"acknowledge").worded(gate.remedy);
         QVERIFY(isGolden(written(evidence, &gate), u"evidence.json"_s));
         QVERIFY(isGolden(written({}, nullptr), u"evidence-empty.json"_s));
     }

@@ -169,7 +169,7 @@ private Q_SLOTS:
         b.replica(u"db-2.blog.prod"_s);
         const auto completed = [fleet = snapshotOf(b.cluster())](const QString &name) {
             const Result<InstanceKey> key = completedKey(fleet, keyOf(name));
-            return key.ok() ? key->toString() : key.error().message;
+            return key.ok() ? key->toString() : QString(key.error().message);
         };
         QCOMPARE(completed(u"db-1"_s), u"db-1.shop.prod:3306"_s);
         QCOMPARE(completed(u"db-2.shop"_s), u"db-2.shop.prod:3306"_s);

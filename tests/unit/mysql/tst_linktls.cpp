@@ -113,7 +113,7 @@ private Q_SLOTS:
         for (int connection = 0; connection < 2; ++connection) {
             Link link(server.key(), options);
             const Answer answer = link.ask(QStringLiteral("SELECT @@server_id AS server_id"));
-            QVERIFY2(!answer.error, qPrintable(answer.error ? answer.error->message : QString()));
+            QVERIFY2(!answer.error, qPrintable(answer.error ? QString(answer.error->message) : QString()));
             QCOMPARE(answer.sets.first().number(u"server_id"), 7);
             QVERIFY(options.tlsRequirements->isRequired(server.key()));
         }
@@ -141,7 +141,7 @@ private Q_SLOTS:
         options.tlsRequirements->learn(server.key(), true);
         Link link(server.key(), options);
         const Answer answer = link.ask(QStringLiteral("SELECT @@server_id AS server_id"));
-        QVERIFY2(!answer.error, qPrintable(answer.error ? answer.error->message : QString()));
+        QVERIFY2(!answer.error, qPrintable(answer.error ? QString(answer.error->message) : QString()));
         QCOMPARE(answer.sets.first().number(u"server_id"), 7);
         QVERIFY(!options.tlsRequirements->isRequired(server.key()));
     }

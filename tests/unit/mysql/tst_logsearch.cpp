@@ -143,7 +143,7 @@ private Q_SLOTS:
         const auto place = [&](const QString &at) {
             upTo.upTo = *Coordinates::parse(at);
             const auto found = correlate(upTo, *to, *rules, {});
-            return found.ok() ? found->toString() : found.error().message;
+            return found.ok() ? found->toString() : QString(found.error().message);
         };
         QCOMPARE(place(u"x.1:504"_s), u"y.2:404"_s);
         QCOMPARE(place(u"x.1:404"_s), u"y.2:304"_s);

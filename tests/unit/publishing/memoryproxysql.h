@@ -100,7 +100,7 @@ struct MemoryProxySql {
     QString deliver(const PublishedMaster &entry, const QString &columns = QStringLiteral("hostgroup_id || hostname"))
     {
         const Status done = open()->deliver({}, entry);
-        return done.ok() ? rows(QStringLiteral("runtime_"), columns) : done.error().message;
+        return done.ok() ? rows(QStringLiteral("runtime_"), columns) : QString(done.error().message);
     }
     /// What a node reports after its delivery.
     QString trouble(const PublishedMaster &entry)
@@ -108,7 +108,7 @@ struct MemoryProxySql {
         const auto destination = open();
         const Status done = destination->deliver({}, entry);
         const Status checked = done.ok() ? destination->checkTraffic(entry) : done;
-        return checked.ok() ? QString() : checked.error().message;
+        return checked.ok() ? QString() : QString(checked.error().message);
     }
     QString rows(const QString &layer, const QString &columns = QStringLiteral("hostgroup_id || hostname"))
     {

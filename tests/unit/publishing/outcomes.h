@@ -10,7 +10,7 @@ namespace baton::test {
 template<typename Value>
 QString troubleIn(const Result<Value> &result)
 {
-    return result.ok() ? QString() : result.error().message;
+    return result.ok() ? QString() : QString(result.error().message);
 }
 
 } // namespace baton::test

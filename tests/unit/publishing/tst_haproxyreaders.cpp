@@ -47,7 +47,7 @@ class TstHaProxyReaders : public QObject
             for (const int number : readers)
                 entry.readers << dbAt(number);
             const Status done = destination->deliver({}, entry);
-            return done.ok() ? ready() : done.error().message;
+            return done.ok() ? ready() : QString(done.error().message);
         }
         QString sessionsAfter(Duration time, const QList<int> &readers)
         {

@@ -45,7 +45,8 @@ class TstHaProxyWriter : public QObject
             if (flag != nullptr)
                 wanted.*flag = true;
             const Status done = destination().deliver({}, wanted);
-            return done.ok() ? (server().address.toString() + u' ' + sessions()).trimmed() : done.error().message;
+            return done.ok() ? (server().address.toString() + u' ' + sessions()).trimmed()
+                             : QString(done.error().message);
         }
         QString hold(const InstanceKey &master) { return deliver(master, &PublishedMaster::isHeld); }
         /// What `doctor` reports.

@@ -30,7 +30,7 @@ class TstProxySqlRounds : public QObject
     {
         const Status done = node.deliver({}, entry);
         return done.ok() ? proxy.rows(u"runtime_"_s, u"hostgroup_id || hostname || replace(status, 'ONLINE', '')"_s)
-                         : done.error().message;
+                         : QString(done.error().message);
     }
 
 private Q_SLOTS:

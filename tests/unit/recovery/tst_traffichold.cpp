@@ -51,10 +51,11 @@ class TstTrafficHold : public QObject
         }
         QList<HoldingProxy> proxiesOf(const InstanceKey &) const override
         {
-            return {{u"haproxy"_s, [this](bool) { return sessions(); },
-                     [this] {
-                         return ProxyFacts{u"haproxy"_s, listsSessions ? QString() : sessions().error().message};
-                     }}};
+            return {
+                {u"haproxy"_s, [this](bool) { return sessions(); },
+                 [this] {
+                     return ProxyFacts{u"haproxy"_s, listsSessions ? QString() : QString(sessions().error().message)};
+                 }}};
         }
         void setHeld(const InstanceKey &, bool holds) override { isHeld = holds; }
         QMap<QString, QString> awaitProxies(const InstanceKey &) const override { return failures; }

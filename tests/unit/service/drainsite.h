@@ -70,21 +70,21 @@ struct DrainSite {
         for (int seconds = 0; seconds < 200 && statusOf(name).state == DrainState::Working; ++seconds)
             VirtualTime::pass(1s);
         const DrainStatus status = statusOf(name);
-        QStringList words{stateText(status), status.why.code.toString()};
+        QStringList words{stateText(status), status.why.code()};
         for (const DrainedCluster &cluster : status.clusters)
-            words << cluster.why.code.toString();
+            words << cluster.why.code();
         return words.join(u' ').simplified();
     }
     /// The outcome, or the code of the refusal.
     QString drain(const QString &name, bool allowsUnprotected = false) const
     {
         const Result<DrainStatus> submitted = book().submit(orderOf(name), allowsUnprotected, {});
-        return submitted ? outcome(name) : submitted.error().reason.code;
+        return submitted ? outcome(name) : submitted.error().reason.code();
     }
     QString undrain(const QString &name) const
     {
         const Result<DrainStatus> ended = book().undrain(selectionOf(name), QStringLiteral("ann"), false);
-        return ended ? outcome(name) : ended.error().reason.code;
+        return ended ? outcome(name) : ended.error().reason.code();
     }
     /// The types of all alerts that have fired.
     QStringList pages() const

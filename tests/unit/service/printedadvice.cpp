@@ -42,7 +42,7 @@ QString runPrinted(MemoryService &service, const AdvisedCommand &command)
     if (order->command != u"end-downtime")
         return service.make(order->command, order->server.host, order->destination.host);
     const auto ended = service.real.marking.endDowntime(u"dba"_s, order->server);
-    return ended ? QString() : ended.error().message;
+    return ended ? QString() : QString(ended.error().message);
 }
 
 } // namespace baton::test

@@ -1,14 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/assessment/assess.h"
-#include "model/assessment/preview.h"
-#include "model/topology/skippedtransactions.h"
-#include "server/usecases/explain/analysing.h"
-#include "tests/support/loglines.h"
 #include "tests/support/testmain.h"
-#include "tests/unit/service/memoryshop.h"
-#include "tests/unit/service/policysite.h"
-#include "tests/unit/service/printedadvice.h"
+#include "tests/unit/service/assessedsite.h"
 
 using namespace baton;
 using namespace baton::test;
@@ -19,79 +12,7 @@ class TstAssessments : public QObject
 {
     Q_OBJECT
 
-    struct Site : PolicySite {
-        using PolicySite::PolicySite;
-
-        /// After some probes: the state of each cluster that is listed, and the code and the server of each problem.
-        QString verdict()
-        {
-            VirtualTime::pass(20s);
-            const Services &real = service->real;
-            const Clusters clusters(real.watched, policy);
-            const Analysing analysing(real.watched, clusters);
-            const NodeFacts node = real.backendSync.node();
-            const QList<Explanation> all = explainFleet(fleetFactsOf(real.watched, node, policy));
-            const QList<OpenItems> histories = *real.records.openItemsOf(all, policy.recoveryBlock);
-            QStringList words;
-            for (qsizetype i = 0; i < all.size(); ++i) {
-                const Explanation one = *analysing.explain(all.at(i).cluster->name, node, policy);
-                last = assess(all.at(i), histories.at(i));
-                if (last != assess(one, real.records.openItemsOf({one}, policy.recoveryBlock)->first())
-                    || !real.assessments.all().contains(last))
-                    words << u"the list, the feed and the cluster differ"_s;
-                words << toString(last.state());
-                for (const ClusterProblem &problem : std::as_const(last.problems))
-                    words << u"%1 %2"_s.arg(problem.what.code, problem.servers.value(0).host);
-            }
-            return words.join(u", ");
-        }
-
-        /// Runs the commands of the most urgent problem, and returns their errors.
-        QString followAdvice() const
-        {
-            QString errors;
-            for (const AdvisedCommand &command : last.problems.first().commands)
-                errors += runPrinted(*service, command);
-            return errors;
-        }
-
-        /// The danger of a change, and the problems that its preview announces.
-        QString preview(const QString &command, const QString &server, const QString &destination = {}) const
-        {
-            const Result<Plan> plan = service->changes.preview(
-                {command, {server, 3306}, destination.isEmpty() ? InstanceKey() : InstanceKey{destination, 3306}});
-            if (!plan)
-                return plan.error().message;
-            const QJsonObject json = previewJson(*plan, *service->watch.fleet(), policy, world.clock.now());
-            QStringList words{json[u"danger"][u"code"].toString(u"harmless"_s),
-                              json[u"afterwards"][u"protection"][u"code"].toString()};
-            for (const QJsonValue problem : json[u"afterwards"][u"problems"].toArray())
-                words << problem[u"code"].toString();
-            return words.join(u' ').simplified();
-        }
-
-        /// One of the faults that a command can end. It may be refused.
-        void disturb(QRandomGenerator &random)
-        {
-            const QString host = world.hosts.at(1 + random.bounded(int(world.hosts.size()) - 1));
-            switch (random.bounded(7)) {
-            case 0: return stop(host);
-            case 1: return servers.with(host, [](MemoryServer &server) { server.stopReplication(false, true); });
-            case 2: return void(service->make(u"detach-replica-master-host"_s, host));
-            case 3: return void(service->make(u"relocate"_s, host, u"b"_s));
-            case 4: return void(service->real.marking.beginDowntime(u"dba"_s, {u"a"_s, 3306}, u"dba"_s, u"work"_s, 1h));
-            case 5: return void(service->make(u"reset-replica"_s, host));
-            default: return servers.kill(host);
-            }
-        }
-
-        void stop(const QString &host)
-        {
-            servers.with(host, [](MemoryServer &server) { server.stopReplication(true, true); });
-        }
-
-        Assessment last;
-    };
+    using Site = AssessedSite;
 
 private Q_SLOTS:
     void initTestCase_data() { addFlavorsOfService(); }
@@ -107,7 +28,7 @@ private Q_SLOTS:
         QVERIFY(site.last.problems.first().consequences.isEmpty());
         site.servers.kill(u"c"_s);
         QCOMPARE(site.verdict(), u"not-ready, not-replicating b, replica-down c");
-        QCOMPARE(site.last.problems.first().consequences.last().code, u"failover-unproven");
+        QCOMPARE(site.last.problems.first().consequences.last().code(), u"failover-unproven");
         QCOMPARE(site.followAdvice(), u"");
         QCOMPARE(site.verdict(), u"warning, replica-down c");
         site.servers.start(u"c"_s);
@@ -132,6 +53,34 @@ private Q_SLOTS:
         QCOMPARE(site.verdict(), u"failed, analysis a, replica-down b");
     }
 
+    void aMoveBelowAStoppedReplicaIsNotAllClear()
+    {
+        Site site(DurabilityPolicy::Unmanaged);
+        site.servers.with(u"b"_s, [](MemoryServer &server) { server.stopReplication(false, true); });
+        QCOMPARE(site.verdict(), u"warning, not-replicating b");
+        const Result<Plan> plan = site.service->changes.preview({u"relocate"_s, {u"c"_s, 3306}, {u"b"_s, 3306}});
+        QCOMPARE(plan->warningReasons.value(plan->warnings.value(0)).code(), u"stopped-source");
+    }
+
+    void aWritableOldMasterIsOneProblemAndItsOwnRowsAreErrant()
+    {
+        Site site(DurabilityPolicy::Unmanaged);
+        site.policy.rejoinOldMaster = false;
+        site.start(DurabilityPolicy::Unmanaged);
+        site.servers.write(u"a"_s);
+        QCOMPARE(site.verdict(), u"ok");
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.verdict(), u"warning, old-master-down a");
+        site.servers.start(u"a"_s);
+        QCOMPARE(site.verdict(), u"warning, old-master-detached a");
+        site.servers.with(u"a"_s, [](MemoryServer &server) {
+            server.variables[u"read_only"_s] = server.variables[u"super_read_only"_s] = u"OFF"_s;
+        });
+        QCOMPARE(site.servers.write(u"a"_s), 1);
+        QVERIFY2(!site.verdict().contains(u"failover-blocked"), qPrintable(site.verdict()));
+        QVERIFY(site.last.servers.value({u"a"_s, 3306}).roles.contains(u"errant"));
+    }
+
     void aRefusedFailoverHasItsRiskyCommandApart()
     {
         Site site;
@@ -142,7 +91,8 @@ private Q_SLOTS:
         const ClusterProblem refusal = site.last.problems.at(1);
         QVERIFY(refusal.commands.isEmpty());
         QVERIFY(refusal.riskyCommand.value().options.contains(u"accept-loss"_s));
-        QCOMPARE(refusal.price.code, u"may-lose-rows");
+        QCOMPARE(refusal.price.code(), u"may-lose-rows");
+        QCOMPARE(site.last.adviceAt(), 1);
     }
 
     void anOldMasterAndALostReplicaStayInTheirCluster()
@@ -173,7 +123,7 @@ private Q_SLOTS:
         site.servers.kill(u"a"_s);
         const QString verdict = site.verdict();
         QVERIFY2(verdict.contains(u"detached-replica c"), qPrintable(verdict));
-        site.last.problems.removeIf([](const ClusterProblem &one) { return one.what.code != u"detached-replica"; });
+        site.last.problems.removeIf([](const ClusterProblem &one) { return one.what.code() != u"detached-replica"; });
         QCOMPARE(site.followAdvice(), u"");
         QCOMPARE(site.servers.picture(), u"b* c<b");
     }
@@ -200,7 +150,7 @@ private Q_SLOTS:
             *Analysing(real.watched, clusters).explain(InstanceKey{u"c"_s, 3306}, real.backendSync.node(), site.policy);
         const QList<ClusterProblem> problems = assess(told, OpenItems()).problems;
         const auto stopped =
-            std::ranges::find_if(problems, [](const auto &one) { return one.what.code == u"not-replicating"; });
+            std::ranges::find_if(problems, [](const auto &one) { return one.what.code() == u"not-replicating"; });
         QVERIFY(stopped != problems.end());
         QVERIFY(stopped->commands.isEmpty());
     }
@@ -225,7 +175,7 @@ private Q_SLOTS:
         QCOMPARE(site.service->make(u"graceful-master-takeover-auto"_s, u"b"_s, u"c"_s), u"");
         site.world.clock.pass(2h);
         QCOMPARE(site.verdict(), u"warning, lost-transactions a, old-master-down a");
-        QCOMPARE(site.last.problems.first().what.args.last(), u"32 transactions");
+        QCOMPARE(site.last.problems.first().what.args().last(), u"32 transactions");
         AckScope scope;
         scope.key = {u"a"_s, 3306};
         QVERIFY(site.service->real.marking.acknowledge(u"dba"_s, scope, u"checked"_s).ok());
@@ -267,7 +217,7 @@ private Q_SLOTS:
         while ((verdicts << site.verdict()).last() != u"ok") {
             QVERIFY2(verdicts.size() < 8, qPrintable(verdicts.join(u'\n')));
             for (const ClusterProblem &problem : std::as_const(site.last.problems)) {
-                if (problem.action.code == u"start-server")
+                if (problem.action.code() == u"start-server")
                     site.servers.start(problem.servers.first().host);
                 for (const AdvisedCommand &command : problem.commands)
                     QCOMPARE(runPrinted(*site.service, command), u"");
@@ -293,7 +243,7 @@ private Q_SLOTS:
         QCOMPARE(site.verdict(), u"ok");
         QVERIFY(site.preview(u"set-writeable"_s, u"c"_s).startsWith(u"adds-writer two-writers"));
         QVERIFY(site.service->changes.preview({u"set-writeable"_s, {u"c"_s, 3306}})
-                    ->warnings.join(u' ')
+                    ->warnings.join(u" ")
                     .contains(u"a:3306 accepts writes"));
         QCOMPARE(site.preview(u"stop-replica"_s, u"b"_s), u"ends-protection unprotected not-replicating");
         QCOMPARE(site.service->make(u"stop-replica"_s, u"b"_s), u"");
@@ -357,7 +307,7 @@ private Q_SLOTS:
         site.servers.with(u"a"_s, [](MemoryServer &server) { server.variables[u"read_only"_s] = u"ON"_s; });
         for (const QString &action : {u"catch-up-first"_s, u"finish-promotion"_s}) {
             QCOMPARE(site.verdict(), u"failed, promotion-unfinished b");
-            QCOMPARE(site.last.problems.first().action.code, action);
+            QCOMPARE(site.last.problems.first().action.code(), action);
             QCOMPARE(site.followAdvice(), u"");
         }
         QCOMPARE(site.servers.state(u"b"_s).executed.toString(), site.servers.state(u"a"_s).executed.toString());
@@ -384,7 +334,7 @@ private Q_SLOTS:
             shop.world.servers.kill(u"a"_s);
         }
         VirtualTime::pass(60s);
-        QCOMPARE(shop.service->real.assessments.all().first().problems.first().what.code, code);
+        QCOMPARE(shop.service->real.assessments.all().first().problems.first().what.code(), code);
         QVERIFY(std::ranges::any_of(shop.site.pager.events(), [](const QJsonObject &event) {
             return event[u"type"] == u"alert.problem"_s && event[u"data"][u"severity"] == u"critical"_s;
         }));
@@ -406,10 +356,10 @@ private Q_SLOTS:
         shop.site.failoverHookTime = seconds * 1s;
         shop.world.servers.kill(u"a"_s);
         VirtualTime::pass(22s);
-        QCOMPARE(shop.service->real.assessments.all().first().problems.first().what.code, u"failover-running");
+        QCOMPARE(shop.service->real.assessments.all().first().problems.first().what.code(), u"failover-running");
         const auto namesHook = [&shop](QStringView code) {
             return std::ranges::contains(shop.service->real.assessments.all().first().problems,
-                                         Wording(code, {u"PreFailoverProcesses"_s}), &ClusterProblem::action);
+                                         Phrase(code, {u"PreFailoverProcesses"_s}), &ClusterProblem::action);
         };
         QVERIFY(namesHook(u"await-hook"));
         QCOMPARE(shop.site.openAlerts(), QStringList());
@@ -427,7 +377,7 @@ private Q_SLOTS:
         const QList<Assessment> all = shop.service->real.assessments.all();
         QCOMPARE(all.size(), 1);
         QVERIFY(all.first().state() == ClusterState::Warning);
-        QCOMPARE(all.first().problems.first().what.code, u"reset-replica");
+        QCOMPARE(all.first().problems.first().what.code(), u"reset-replica");
         QCOMPARE(shop.site.openAlerts(), QStringList{u"alert.replica c"_s});
         QCOMPARE(runPrinted(*shop.service, all.first().problems.first().commands.first()), u"");
         VirtualTime::pass(60s);
@@ -458,7 +408,7 @@ private Q_SLOTS:
         QVERIFY(site.service->make(hasSource ? u"start-replica"_s : u"set-writeable"_s, u"b"_s)
                     .contains(u"its rebuild has not finished"));
         const Result<Plan> again = site.service->changes.preview({u"rebuild"_s, {u"b"_s, 3306}});
-        QVERIFY(again.ok() || again.error().reason.code == u"no-clone");
+        QVERIFY(again.ok() || again.error().reason.code() == u"no-clone");
     }
 
     void aResetReplicaIsNoMasterUntilSomebodyPromotesIt()
@@ -518,8 +468,8 @@ private Q_SLOTS:
         VirtualTime::pass(10s);
         site.servers.kill(u"a"_s);
         QVERIFY(site.verdict().startsWith(u"failed"));
-        QCOMPARE(site.last.problems.last().action.code, u"start-server");
-        QCOMPARE(site.last.problems.last().price.code, u"failover-needs-io-thread");
+        QCOMPARE(site.last.problems.last().action.code(), u"start-server");
+        QCOMPARE(site.last.problems.last().price.code(), u"failover-needs-io-thread");
     }
 
     void aDroppedJobIsAProblemUntilItIsAborted()
@@ -548,7 +498,7 @@ private Q_SLOTS:
         QCOMPARE(site.verdict(), u"ok");
         site.servers.with(u"b"_s, [](MemoryServer &server) { server.link.delay = 3600; });
         QCOMPARE(site.verdict(), u"not-ready, not-protected a");
-        QVERIFY(toText(site.last.problems.first().action).contains(u"because it is delayed"));
+        QVERIFY(toSentence(site.last.problems.first().action).contains(u"because it is delayed"));
     }
 
     void aForcedFailoverIsAdvisedOnlyWithItsPrice()
@@ -561,7 +511,7 @@ private Q_SLOTS:
         QVERIFY(site.verdict().startsWith(u"failed"));
         QVERIFY(std::ranges::any_of(site.last.problems, [](const ClusterProblem &one) {
             return one.riskyCommand && one.riskyCommand->name == u"force-master-failover"
-                && one.price.code == u"may-lose-rows";
+                && one.price.code() == u"may-lose-rows";
         }));
     }
 
@@ -570,8 +520,8 @@ private Q_SLOTS:
         Site site;
         QCOMPARE(site.verdict(), u"ok");
         auto &changes = site.service->changes;
-        QCOMPARE(changes.preview({u"skip-query"_s, {u"b"_s, 3306}}).error().reason,
-                 (ReasonCode{u"nothing-to-skip"_s, {u"b:3306"_s}}));
+        QCOMPARE(reasonJson(changes.preview({u"skip-query"_s, {u"b"_s, 3306}}).error().reason),
+                 reasonJson({u"nothing-to-skip", {u"b:3306"_s}}));
         const Plan plan = *changes.preview({u"set-read-only"_s, {u"a"_s, 3306}});
         const QJsonObject json = previewJson(plan, *site.service->watch.fleet(), site.policy, site.world.clock.now());
         QCOMPARE(json[u"warningReasons"].toArray().size(), plan.warnings.size());
@@ -581,7 +531,8 @@ private Q_SLOTS:
 
     void argumentsStayText()
     {
-        QCOMPARE(toText(Wording{u"errant", {u"%2"_s, u"100%"_s}}), u"%2 has transactions that its source lacks: 100%.");
+        QCOMPARE(toSentence(Phrase{u"errant", {u"%2"_s, u"100%"_s}}),
+                 u"%2 has transactions that its source lacks: 100%.");
         QCOMPARE(shellLine({u"resume"_s, {}, u"a b;c"_s}), u"baton resume 'a b;c'");
     }
 };

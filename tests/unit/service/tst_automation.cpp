@@ -188,7 +188,7 @@ private Q_SLOTS:
         const auto readiness = readinessOf(*stale, {}, settings.policy, shop.world.clock.now());
         QVERIFY(readiness && !toText(*readiness).contains(u"No server is writable"));
         const Result<Plan> forced = shop.service->changes.preview({u"set-writeable"_s, {u"a"_s, 3306}});
-        QVERIFY(forced.valueOr({}).warnings.join(u' ').contains(u"b:3306 is a writable master"));
+        QVERIFY(forced.valueOr({}).warnings.join(u" ").contains(u"b:3306 is a writable master"));
 
         shop.world.servers.write(u"b"_s);
         QCOMPARE(shop.service->make(u"set-read-only"_s, u"b"_s), QString());

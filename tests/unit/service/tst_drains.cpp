@@ -40,7 +40,7 @@ class TstDrains : public QObject
         QStringList codes;
         for (const Assessment &one : site.service->real.assessments.all()) {
             for (const ClusterProblem &problem : one.problems)
-                codes << problem.what.code.toString() << problem.action.code.toString();
+                codes << problem.what.code() << problem.action.code();
         }
         return codes.join(u' ');
     }
@@ -268,7 +268,7 @@ private Q_SLOTS:
         const QList<Assessment> all = site.service->real.assessments.all();
         QStringList texts;
         for (const ClusterProblem &one : all.first().problems)
-            texts << toText(one.what) << toText(one.action);
+            texts << toSentence(one.what) << toSentence(one.action);
         const QString text = texts.join(u' ');
         QVERIFY2(text.contains(u"commits alone") && !text.contains(u"undrain"), qPrintable(text));
     }
@@ -367,8 +367,13 @@ private Q_SLOTS:
         VirtualTime::pass(60s);
         QVERIFY(site.outcome(u"e2"_s).startsWith(u"blocked"));
         QVERIFY(site.pages().contains(u"alert.drain"));
+        const auto cardSaysSafe = [&site] {
+            return site.service->real.assessments.all().first().servers[{u"e2"_s, 3306}].roles.contains(u"drained");
+        };
+        QVERIFY(!cardSaysSafe());
         site.servers.start(u"e3"_s);
         VirtualTime::pass(60s);
+        QVERIFY(cardSaysSafe());
         QCOMPARE(site.outcome(u"e2"_s), u"safe"_s);
         QCOMPARE(site.site.openAlerts(), QStringList());
     }

@@ -67,7 +67,7 @@ class TstLostWrites : public QObject
             QStringList texts;
             for (const Assessment &assessment : service->real.assessments.all()) {
                 for (const ClusterProblem &problem : assessment.problems)
-                    texts << toText(problem.what) << toText(problem.action);
+                    texts << toSentence(problem.what) << toSentence(problem.action);
             }
             return texts.join(u' ');
         }

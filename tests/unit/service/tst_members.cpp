@@ -152,7 +152,7 @@ private Q_SLOTS:
         site.start(DurabilityPolicy::Lossless);
         VirtualTime::pass(20s);
         const ClusterProblem problem = site.mainProblem();
-        QCOMPARE(problem.price.code, u"gives-up-transactions");
+        QCOMPARE(problem.price.code(), u"gives-up-transactions");
         QVERIFY(problem.commands.isEmpty());
         QCOMPARE(site.listed(), {u"shop 3 failed"_s});
         const ClusterPtr tree = site.service->watch.fleet()->clusterOf(key("a"));
@@ -187,7 +187,7 @@ private Q_SLOTS:
         VirtualTime::pass(1min);
         QVERIFY(site.servers.state(u"a"_s).isOn(u"read_only"_s));
         const ClusterProblem problem = site.mainProblem();
-        QCOMPARE(problem.what.code, u"replaced-by-hand");
+        QCOMPARE(problem.what.code(), u"replaced-by-hand");
         for (const AdvisedCommand &command : problem.commands)
             QCOMPARE(runPrinted(*site.service, command), u"");
         QCOMPARE(site.service->becomes(u"a<b b* c<b"_s), u"a<b b* c<b");

@@ -211,7 +211,7 @@ private Q_SLOTS:
             a.variables[u"read_only"_s] = a.variables[u"super_read_only"_s] = u"OFF"_s;
         });
         const Result<Plan> plan = site.service->changes.preview({u"rebuild"_s, {u"c"_s, 3306}});
-        QCOMPARE(plan.ok() ? QString() : plan.error().message, QString());
+        QCOMPARE(plan.ok() ? QString() : QString(plan.error().message), QString());
     }
 
     void thePreviewCountsOnlyErrantTransactions()

@@ -42,7 +42,7 @@ class TstRefusals : public QObject
         QStringList codes;
         for (const Assessment &one : service.real.assessments.all()) {
             for (const ClusterProblem &problem : one.problems)
-                codes << problem.what.code.toString();
+                codes << problem.what.code();
         }
         return codes;
     }

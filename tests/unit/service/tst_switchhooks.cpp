@@ -212,7 +212,7 @@ private Q_SLOTS:
             const QList<Assessment> all = shop.service->real.assessments.all();
             QStringList codes;
             for (const ClusterProblem &problem : all.first().problems)
-                codes << problem.what.code.toString();
+                codes << problem.what.code();
             return codes.join(u' ');
         };
         QVERIFY(!switchOver().isEmpty());
@@ -246,7 +246,7 @@ private Q_SLOTS:
             shop.service->changes.carryOut({u"graceful-master-takeover-auto"_s, {u"a"_s, 3306}, {u"b"_s, 3306}});
         QVERIFY2(end.remarks.join(u' ').contains(u"A hook failed"), qPrintable(end.plan.summary));
         QCOMPARE(shop.world.servers.picture(), u"a<b b* c<b"_s);
-        QCOMPARE(problems().value(0, {ClusterState::Ok, {}}).what.code, u"hook-failed");
+        QCOMPARE(problems().value(0, {ClusterState::Ok, {}}).what.code(), u"hook-failed");
         AckScope scope;
         scope.clusterAlias = u"shop"_s;
         QCOMPARE(shop.marking().acknowledge(u"dba"_s, scope, u"checked"_s).valueOr(0), 1);

@@ -159,7 +159,7 @@ QString MemoryLife::forgetCluster(const QString &master, const QString & /*other
         m_service->discover(host);
     m_service->probeAll();
     const Status named = marking().setClusterAlias(u"dba"_s, key.toString(), m_alias);
-    return named.ok() ? QString() : named.error().message;
+    return named.ok() ? QString() : QString(named.error().message);
 }
 
 /// The master dies when its last commit is only in the relay log of a replica whose SQL thread is stopped. Baton is killed while its

@@ -19,7 +19,7 @@ static const QString kOperator = u"dba"_s;
 template<typename T>
 static QString errorIn(const Result<T> &result)
 {
-    return result.ok() ? QString() : result.error().message;
+    return result.ok() ? QString() : QString(result.error().message);
 }
 
 static Drain drainOf(const QString &server)
@@ -173,7 +173,7 @@ void MemoryLife::helpAfter(Duration time)
 void MemoryLife::settleMaster()
 {
     const Seen seen = look();
-    const auto isInDoubt = [](const ClusterProblem &one) { return one.what.code == u"replaced-by-hand"; };
+    const auto isInDoubt = [](const ClusterProblem &one) { return one.what.code() == u"replaced-by-hand"; };
     if (!m_rules.promotedBySql.isEmpty() && !seen.master.isEmpty()) {
         if (std::ranges::any_of(problemsOfCluster(), isInDoubt))
             (void)change(u"set-writeable"_s, seen.master);
@@ -183,7 +183,7 @@ void MemoryLife::settleMaster()
     }
     // Without a policy, another server may start writable beside theirs. Baton reports that split brain.
     const auto isSplitBrain = [](const ClusterProblem &one) {
-        return one.what.code == u"split-brain" || one.what.code == u"old-master-writable";
+        return one.what.code() == u"split-brain" || one.what.code() == u"old-master-writable";
     };
     for (const QString &host :
          hasPolicy() || !seen.writers.contains(m_rules.promotedBySql) ? QStringList() : seen.writers) {

@@ -226,7 +226,7 @@ QStringList MemoryLife::complaints()
         wrong << u"a plan is open: "_s + one.plan.summary;
     if (!m_service->real.backendSync.node().isLeader)
         wrong << u"no node leads"_s;
-    const auto isDoubt = [](const ClusterProblem &one) { return one.what.code == u"replaced-by-hand"; };
+    const auto isDoubt = [](const ClusterProblem &one) { return one.what.code() == u"replaced-by-hand"; };
     if (!m_rules.promotedBySql.isEmpty() && wrong.isEmpty() && std::ranges::any_of(problemsOfCluster(), isDoubt))
         wrong << u"Baton is in doubt about the master"_s;
     return wrong + namesLeadToTheWriter(seen) + (hasPolicy() ? policyComplaints(seen) : commitsWait(seen))
@@ -362,8 +362,8 @@ QString MemoryLife::problemsAbout(const QString &host) const
     QString text;
     for (const ClusterProblem &problem : problemsOfCluster()) {
         if (problem.servers.contains(InstanceKey{host, 3306}))
-            text +=
-                u" (%1) %2 %3"_s.arg(problem.what.code, toText(problem.what), toText(problem.consequences.value(0)));
+            text += u" (%1) %2 %3"_s.arg(problem.what.code(), toSentence(problem.what),
+                                         toSentence(problem.consequences.value(0)));
     }
     return text;
 }

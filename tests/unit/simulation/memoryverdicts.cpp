@@ -34,7 +34,7 @@ static bool needsNoFault(const ClusterProblem &problem)
         u"lost-transactions"_s, u"hook-failed"_s,        u"errant"_s,        u"skipped"_s,
         u"starts-writable"_s,   u"offline-mode"_s,       u"failover-risk"_s, u"not-protected"_s,
         u"failover-blocked"_s,  u"old-master-written"_s, u"job-failed"_s};
-    return kCodes.contains(problem.what.code);
+    return kCodes.contains(problem.what.code());
 }
 
 /// The laws of the verdict. They allow for the delay of probes, because rest() asks until they hold.
@@ -49,7 +49,8 @@ QStringList MemoryLife::wrongVerdicts(const Seen &seen) const
     const bool isWhole = seen.followers().size() + 1 == m_world.hosts.size() && !hasBlockers();
     for (const ClusterProblem &problem : std::as_const(problems)) {
         if (isWhole && !needsNoFault(problem))
-            wrong << u"all servers replicate, and Baton says (%1): %2"_s.arg(problem.what.code, toText(problem.what));
+            wrong << u"all servers replicate, and Baton says (%1): %2"_s.arg(problem.what.code(),
+                                                                             toSentence(problem.what));
         for (const AdvisedCommand &command :
              problem.commands + (problem.riskyCommand ? QList{*problem.riskyCommand} : QList<AdvisedCommand>())) {
             const Result<ChangeOrder> order = parsePrinted(command);
@@ -95,8 +96,8 @@ static QStringList foreseeableCodes(const QList<ClusterProblem> &problems)
 {
     QStringList codes;
     for (const ClusterProblem &problem : problems) {
-        if (!problem.what.code.startsWith(u"hook") && !problem.what.args.contains(toString(Gate::AntiFlapping)))
-            codes << kindOfProblem(problem.what.code.toString(), problem.what.args);
+        if (!problem.what.code().startsWith(u"hook") && !problem.what.args().contains(toString(Gate::AntiFlapping)))
+            codes << kindOfProblem(problem.what.code(), problem.what.args());
     }
     return codes;
 }

@@ -31,7 +31,7 @@ class TstAttaching : public QObject
     }
     static QString said(const Result<QStringList> &statements)
     {
-        return statements.ok() ? statements->join(u"; "_s) : statements.error().message;
+        return statements.ok() ? statements->join(u"; "_s) : QString(statements.error().message);
     }
     static void mariaDb(ServerBuilder &server)
     {

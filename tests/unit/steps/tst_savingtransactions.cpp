@@ -69,7 +69,7 @@ private Q_SLOTS:
     {
         Saving saving({3, 4, 5});
         const Result<SavedTransactions> saved = saving.save();
-        QCOMPARE(saved.ok() ? QString() : saved.error().message, QString());
+        QCOMPARE(saved.ok() ? QString() : QString(saved.error().message), QString());
         QCOMPARE(saved->count, 3);
         QCOMPARE(saving.saved(), QStringList{QFileInfo(saved->file).fileName()});
         for (const QString &path : {saved->file, saving.policy.savedTransactionsDirectory})
@@ -121,7 +121,7 @@ private Q_SLOTS:
         });
         QVERIFY(!checkSaving(saving.jobs, {u"a"_s, 3306}, {u"b"_s, 3306}, saving.policy).ok());
         const Result<SavedTransactions> saved = saving.save();
-        QCOMPARE(saved.ok() ? QString() : saved.error().message, QString());
+        QCOMPARE(saved.ok() ? QString() : QString(saved.error().message), QString());
         QVERIFY(saved->count == 2 && saved->purged.endsWith(u'3'));
     }
 

@@ -65,7 +65,7 @@ struct TempStore {
                 sql, {}, [&](const Row &row) { result = row.isNull(0) ? QStringLiteral("(null)") : row.text(0); }));
             return Done{};
         });
-        return done.ok() ? result : done.error().message;
+        return done.ok() ? result : QString(done.error().message);
     }
     /// The names of a table's columns, sorted.
     QStringList columns(const QString &table)

@@ -65,7 +65,7 @@ class TstBackup : public QObject
     static QString refusal(TempStore &store, const QByteArray &bytes)
     {
         const Result<BackupSummary> summary = restored(store, bytes);
-        return summary.ok() ? u"restored"_s : summary.error().message;
+        return summary.ok() ? u"restored"_s : QString(summary.error().message);
     }
 
 private Q_SLOTS:

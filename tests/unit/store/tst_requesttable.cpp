@@ -183,12 +183,12 @@ private:
     QString earlier(const ChangeRequest &request)
     {
         const auto uid = m_requests->planOf(request);
-        return uid.ok() ? uid->value_or(u"new"_s) : uid.error().message;
+        return uid.ok() ? uid->value_or(u"new"_s) : QString(uid.error().message);
     }
     QString takeover(const char *master, int since)
     {
         const auto uid = m_requests->takeoverFrom(key(master), at(since));
-        return uid.ok() ? uid->value_or(u"none"_s) : uid.error().message;
+        return uid.ok() ? uid->value_or(u"none"_s) : QString(uid.error().message);
     }
     /// As if a minute had passed for all requests.
     void makeOld() { VERIFY_OK(m_store->db().write(u"update baton_command set at = at - 60000000"_s)); }

@@ -116,7 +116,7 @@ struct Town {
             order.destination = {destination, 3306};
         order.value = value;
         const ChangeEnd end = changes.carryOut(order);
-        return end.status.ok() ? QString() : end.status.error().message;
+        return end.status.ok() ? QString() : QString(end.status.error().message);
     }
 };
 

@@ -139,7 +139,7 @@ private Q_SLOTS:
         const Result<Plan> plan =
             town.changes.preview({u"graceful-master-takeover-auto"_s, {u"a"_s, 3306}, {u"b"_s, 3306}});
         QVERIFY(plan.ok());
-        QCOMPARE(plan->warnings.join(u' ').contains(u"admin"), flavorOfRun() == Flavor::MariaDB);
+        QCOMPARE(plan->warnings.join(u" ").contains(u"admin"), flavorOfRun() == Flavor::MariaDB);
     }
 
     void aReplicaThatStopsAgainIsNamedWithItsError()
@@ -209,7 +209,7 @@ private Q_SLOTS:
         fleet.servers.insert(locked.key(), std::make_shared<const Server>(locked));
         town.known.set(std::make_shared<const FleetSnapshot>(fleet));
         const Result<Plan> plan = town.changes.preview({u"relocate"_s, {u"c"_s, 3306}, {u"b"_s, 3306}});
-        QVERIFY(plan.ok() && plan->warnings.join(u' ').contains(u"end-maintenance -i c:3306"));
+        QVERIFY(plan.ok() && plan->warnings.join(u" ").contains(u"end-maintenance -i c:3306"));
     }
 
     /// Another tool moves `c` after the plan was made, and before it is carried out.

@@ -96,7 +96,7 @@ private Q_SLOTS:
         QCOMPARE(summaryOf(told(), history),
                  u"The failover from db9:3309 has lost at least 32 transactions, and nobody has acknowledged it.");
         readiness.protection = {DurabilityPolicy::Lossless, DurabilityPolicy::Lossless, ProtectionState::Alone};
-        QVERIFY(summaryOf(told()).startsWith(u"The cluster is alone (lossless)"));
+        QVERIFY(summaryOf(told()).startsWith(u"The cluster is not protected: "));
         QVERIFY(explanationText(told(), {}, m_clock.now()).contains(u"\nDurability\n  The cluster is alone"));
         readiness.protection = {.commitsWait = true};
         QVERIFY(summaryOf(told()).startsWith(u"Commits on the master wait"));
@@ -111,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(problemsIn(told).first().commands.value(0).name, u"set-read-only");
         old->instance.commits.waiting = 12;
         const ClusterProblem problem = problemsIn(told).first();
-        QVERIFY(toText(problem.action).contains(u"kill -9. Do not kill its sessions"));
+        QVERIFY(toSentence(problem.action).contains(u"kill -9. Do not kill its sessions"));
         QVERIFY(problem.commands.isEmpty());
     }
 
@@ -123,15 +123,15 @@ private Q_SLOTS:
         };
         NodeFacts node = leader();
         node.isLeader = false;
-        QVERIFY(!toText(first(node).what).contains(u"promoted"));
+        QVERIFY(!toSentence(first(node).what).contains(u"promoted"));
         node.noQuorum = QStringLiteral("1 of 3 respond");
-        QVERIFY2(toText(first(node).what).contains(u"may have promoted another server"),
-                 qPrintable(toText(first(node).what)));
-        QVERIFY(toText(first(node).action).startsWith(u"Do not release waiting commits"));
+        QVERIFY2(toSentence(first(node).what).contains(u"may have promoted another server"),
+                 qPrintable(toSentence(first(node).what)));
+        QVERIFY(toSentence(first(node).action).startsWith(u"Do not release waiting commits"));
         m_fleet.views = {findingOf(3301, true, Gate::Confirming)};
         for (const ClusterProblem &problem :
              problemsIn(*m_analysing.explain(QStringLiteral("db1:3301"), node, m_policy)))
-            QVERIFY2(problem.action.code != u"wait", qPrintable(toText(problem.what)));
+            QVERIFY2(problem.action.code() != u"wait", qPrintable(toSentence(problem.what)));
     }
 
     void aReplicaThatMayHaveTheLastCommitsIsNotSimplyToBeStarted()
@@ -142,7 +142,7 @@ private Q_SLOTS:
             replica->observation.contact = Contact::Unreachable;
             replica->instance.semiSync.replicaEnabled = acknowledges;
             m_fleet.put({master, replica}, QStringLiteral("main"));
-            return toText(problemsIn(*m_analysing.explain(replica->key(), leader(), m_policy)).last().action);
+            return toSentence(problemsIn(*m_analysing.explain(replica->key(), leader(), m_policy)).last().action);
         };
         QVERIFY(advice(Contact::Unreachable, true)
                     .contains(u"start db1:3301 first, or copy the relay log files of db2:3302"));

@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/tables/coordinatestable.h"
-#include "server/usecases/explain/notedfindings.h"
-#include "server/usecases/explain/notedrehearsal.h"
+#include "server/usecases/explain/storedassessment.h"
 #include "server/usecases/history/records.h"
 #include "server/usecases/history/storehistory.h"
 #include "server/usecases/measures.h"
@@ -129,53 +128,14 @@ private Q_SLOTS:
         stored.finding.code = AnalysisCode::UnreachableMaster;
         noted.finding.code = AnalysisCode::DeadMaster;
         noted.gate = {Gate::Downtimed, u"it is in downtime"_s, {}};
-        const QHash<InstanceKey, FindingView> words{{key("m"), noted}};
+        const StoredAssessments words{{cluster.name, {.findings = {noted}}}};
         for (const QList<FindingView> &rows : {QList<FindingView>{stored}, QList<FindingView>()}) {
-            const QList<FindingView> said = inNotedWords(rows, cluster, words, {});
+            const QList<FindingView> said = withStoredFindings(rows, cluster, words, {});
             QCOMPARE(said.size(), 1);
             QCOMPARE(toString(said.first().finding.code), u"DeadMaster"_s);
             QVERIFY(said.first().finding.actionable);
             QCOMPARE(said.first().gate.why, noted.gate.why);
         }
-    }
-
-    void whatTheLeaderHasFoundIsNotedUntilItEnds()
-    {
-        TempStore store;
-        NotedFindings notes(store.db());
-        FindingView view;
-        view.finding.facts.key = key("m");
-        view.finding.code = AnalysisCode::DeadMaster;
-        view.finding.evidence.verdict = EvidenceVerdict::MasterDead;
-        view.finding.evidence.why = u"all replicas say so"_s;
-        view.gate = {Gate::FilteredOut, u"no filter names it"_s, u"add it"_s};
-        view.gate.remedySaid = say("start-replication"); // its price depends on that code
-        for (int time = 0; time < 2; ++time)
-            VERIFY_OK(notes.note(u"m:3306"_s, {view}, test::at(time)));
-        QVERIFY(notes.all()->value(key("m")).gate.remedySaid == view.gate.remedySaid);
-        const FindingView read = notes.all().valueOr({}).value(key("m"));
-        QCOMPARE(toString(read.finding.code), u"DeadMaster"_s);
-        QVERIFY(read.finding.evidence.verdict == EvidenceVerdict::MasterDead);
-        QCOMPARE(read.finding.evidence.why, view.finding.evidence.why);
-        QVERIFY(read.gate.gate == Gate::FilteredOut);
-        QCOMPARE(read.gate.why + read.gate.remedy, view.gate.why + view.gate.remedy);
-        VERIFY_OK(notes.note(u"m:3306"_s, {}, test::at(2)));
-        QVERIFY(notes.all().valueOr({{key("m"), view}}).isEmpty());
-        VERIFY_OK(notes.note(u"m:3306"_s, {view}, test::at(3)));
-        VERIFY_OK(notes.forget());
-        QVERIFY(notes.all().valueOr({{key("m"), view}}).isEmpty());
-    }
-
-    void whatWasTriedOutIsNotedWhole()
-    {
-        TempStore store;
-        Rehearsal found;
-        found.hooks = {u"no such program"_s};
-        found.servers.insert(key("a"), {u"error 1045"_s, {u"GRANT RELOAD"_s}, {u"repl"_s}, {}});
-        found.servers.insert(key("m"), {{}, {}, {}, {u"'admin'@'%'"_s}});
-        NotedRehearsal notes(store.db());
-        VERIFY_OK(notes.note(found, test::at(0)));
-        QVERIFY(notes.read().valueOr({}) == found);
     }
 
     /// It would stop at once, or lack transactions.

@@ -11,7 +11,7 @@ class TstServerClaims : public QObject
 {
     Q_OBJECT
 
-    static QString refusalOf(const Status &status) { return status.ok() ? QString() : status.error().message; }
+    static QString refusalOf(const Status &status) { return status.ok() ? QString() : QString(status.error().message); }
     static Claim seedOf(const char *host, const QString &holder = u"seed 1"_s)
     {
         return {key(host), ClaimKind::Seed, holder};
@@ -69,7 +69,7 @@ private Q_SLOTS:
     {
         Town town;
         VERIFY_OK(ServerClaims(town.store.db(), town.clock).take(seedOf("b")));
-        QVERIFY(town.changes.preview({u"relocate"_s, key("c"), key("b")})->warnings.join(u' ').contains(u"by seed 1"));
+        QVERIFY(town.changes.preview({u"relocate"_s, key("c"), key("b")})->warnings.join(u" ").contains(u"by seed 1"));
         town.servers.kill(u"b"_s);
         QVERIFY(town.make(u"rebuild"_s, u"b"_s, u"a"_s).contains(u"b:3306 is being overwritten by seed 1"));
     }

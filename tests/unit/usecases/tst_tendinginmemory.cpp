@@ -153,7 +153,7 @@ private Q_SLOTS:
         QCOMPARE(town.servers.picture(), u"a* b<a c<a"_s);
         const auto refused = [&](const QString &hash) {
             const ChangeEnd end = town.changes.carryOut(order, hash);
-            return end.status.ok() ? QString() : end.status.error().message;
+            return end.status.ok() ? QString() : QString(end.status.error().message);
         };
         QVERIFY(refused(u"seen"_s).contains(u"is no plan's hash"));
         const QString other(64, u'0');

@@ -63,7 +63,7 @@ test('the headline is the worst problem with one button, which loses no rows', a
 
 test('the headline of a dead master has the next step of the problem that blocks its failover', async () => {
   const blocked = problem('a', 'failed', { text: 'It is paused.', commands: [command('resume')] });
-  const shown = await open('cluster/a:3306', { 'v2/assessments': [assessment('a', problem('a', 'failed'), blocked)] }).run();
+  const shown = await open('cluster/a:3306', { 'v2/assessments': [{ ...assessment('a', problem('a', 'failed'), blocked), advice: 1 }] }).run();
   assert.deepEqual(shown.match(/a is ill|It is paused|"Resume failover"|"figures"/g), ['a is ill', 'It is paused', '"Resume failover"', '"figures"']);
 });
 

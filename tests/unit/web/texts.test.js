@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import test from 'node:test';
 import { runInNewContext } from 'node:vm';
-import { chooseLanguage, parseTime, phraseText, serviceText, setLanguage, stepText, t, wordingText } from '../../../resources/web/i18n.js';
+import { chooseLanguage, parseTime, serviceText, setLanguage, stepText, t, wordingText } from '../../../resources/web/i18n.js';
 import { actionPath } from '../../../resources/web/operations.js';
 import { parseRoute, path } from '../../../resources/web/routes.js';
 import { seeded } from './fixtures.js';
@@ -56,24 +56,18 @@ test('web.tsv has exactly the texts of the page, with their placeholders', () =>
   }
 });
 
-test('every phrase, structure warning and sentence of the service is translated', async () => {
-  const phrases = read('model/analysis/phrase.cpp').match(/(?<=Row\{\s*u")[\w-]+/g);
-  const warnings = read('model/analysis/codes.cpp').match(/(?<=")\w+StructureWarning/g);
-  assert.ok(phrases && warnings);
+test('messages are translated by their codes, and any other text stays as it is', async () => {
+  const why = { code: '%1; %2', args: [{ code: 'not-asked', args: ['db1 %2'] }, 'it is delayed'] };
+  const blocked = { code: 'failover-blocked', args: ['English'], text: 'English.', textPhrase: { code: 'failover-blocked', args: [why] } };
+  await use('en');
+  assert.equal(wordingText(blocked), 'English.');
   for (const language of ['zh-CN', 'zh-TW']) {
     await use(language);
-    for (const code of [...phrases, ...warnings]) assert.match(phraseText([{ code, args: [] }], code), CHINESE);
-    for (const [english] of rowsOf('translations/service.tsv').filter(row => CHINESE.test(row[1]))) {
-      const text = serviceText(english.replace(/%(\d)/g, 'db$1:3306'));
-      assert.match(text, CHINESE);
-      for (const place of english.match(/%\d/g) ?? []) assert.ok(text.includes(`db${place[1]}:3306`), text);
-    }
-    const why = 'the durability policy lossless allows no failover without proof that nothing is lost: a:1 commits alone, because no replica could acknowledge';
-    assert.doesNotMatch(wordingText({ code: 'recovery-blocked', args: [why], text: why }), /[a-z] [a-z]/);
-    const cause = 'it has 1 transaction that b:1 lacks: 0-1-23';
-    assert.doesNotMatch(wordingText({ code: 'old-master-cannot-rejoin', args: ['a:1', cause], text: cause }), /[a-z]{2}/);
-    const unknown = 'The moon is in the way; so is\nthe sun. Wait.';
-    assert.equal(phraseText([{ code: 'later', args: [] }], unknown), unknown);
+    assert.match(wordingText(blocked), /^Baton [^a-z]*db1 %2[^a-z。]*；[^a-z]+$/);
+    assert.match(wordingText({ code: 'server-down', args: ['Cancel'], text: '' }), /^Cancel [^a-z]+$/);
+    assert.equal(serviceText('as it was', { code: '%1; %2', args: [why, { code: 'later', args: [] }] }), 'as it was');
+    assert.equal(serviceText('db1:3306 has no master'), 'db1:3306 has no master');
+    assert.match(serviceText('', { code: '%1 has no master', args: ['db1:3306'] }), /^db1:3306 [^a-z]+$/);
   }
 });
 

@@ -7,7 +7,8 @@
 namespace baton {
 
 /// Replaces %1 to %9. Unlike with QString::arg(), an argument may have a %1 itself, and the pattern need not use all arguments.
-inline QString withArguments(QStringView pattern, const QStringList &args)
+template<typename Texts = QStringList>
+QString withArguments(QStringView pattern, const Texts &args)
 {
     QString text;
     for (qsizetype i = 0; i < pattern.size(); ++i) {

@@ -1,25 +1,21 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/assessment/assessment.h"
-#include "model/text/placeholders.h"
+#include "model/base/phrase.h"
 
-#include <QRegularExpression>
-#include <algorithm>
+#include <QHash>
 #include <array>
 
 namespace baton {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
-struct WordingRow {
+struct PhraseRow {
     QStringView code, text;
 };
 
 // A row that is only a placeholder passes on a sentence from the analysis, a planner, a job or the doctor.
 // clang-format off
-constexpr auto kWordings = std::to_array<WordingRow>({
+constexpr auto kPhraseRows = std::to_array<PhraseRow>({
     // Problems
     {u"no-quorum", u"This node has no raft quorum. The other nodes may have one, and may have promoted another server."},
     {u"no-master", u"The cluster has no master."},
@@ -46,7 +42,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"shares-host", u"The master shares the host %1 with %2, so Baton cannot fail over if that host is lost."},
     {u"shares-environment", u"The master shares the environment %1 with %2, so Baton cannot fail over if that environment is lost."},
     {u"shares-data-center", u"The master shares the data centre %1 with %2, so Baton cannot fail over if that data centre is lost."},
-    {u"not-protected", u"The cluster is %1: %2."},
+    {u"not-protected", u"The cluster is not protected: %2."},
     {u"binlog-formats", u"The replicas of %1 have different binlog formats."},
     {u"versions", u"The replicas of %1 run different major versions."},
     {u"no-logging-replica", u"No replica of %1 logs what it replicates."},
@@ -146,6 +142,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"lag-seconds", u"%1 s"},
     {u"next-server", u"%1"},
     {u"next-none", u"No automatic failover"},
+    {u"recent-failovers", u"the cluster's recent failovers block another one for %1"},
     // Why a planner refuses
     {u"unproven", u"the durability policy %1 allows no failover without proof that nothing is lost: %2"},
     {u"would-lose", u"%1 is the best replica, and lacks at least %2"},
@@ -158,7 +155,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"needs-rebuild", u"it has %3 that %2 lacks: %4"},
     // Dangers of a change
     {u"destroys", u"This deletes data on %1 permanently."},
-    {u"loses", u"This loses %1."},
+    {u"loses", u"This loses at least %1."},
     {u"may-lose", u"This may lose transactions."},
     {u"skips", u"%1 will lack the rows of the skipped transaction."},
     {u"adds-writer", u"More than one server will be writable."},
@@ -234,7 +231,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"undrain-blocked", u"%1 is undrained, but not back in service."},
     {u"drain-overdue", u"The drain of %1 has lasted longer than the expected %2."},
     {u"end-or-extend-drain", u"Run `baton undrain %1`, or `baton drain %1` to extend it."},
-    {u"undrain-replica", u"%1 is drained, so it does not acknowledge. Once it runs, `baton undrain %1` ends that. Or start or add another replica."},
+    {u"undrain-replica", u"%1 is drained, so it does not acknowledge. End its drain once it runs (`baton drains` lists them), or start or add another replica."},
     {u"drain-read-only", u"Baton cannot read the my.cnf of %1. Without read_only=ON there, it accepts writes for a moment after its restart."},
     {u"drain-switchover", u"Switch over from %1 to %2."},
     {u"drain-move", u"Move %1 below %2."},
@@ -296,25 +293,121 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"may-add-master", u"If the cluster has had another master, this can make a split brain, and rows may be missing."},
     {u"deletes-data-again", u"It deletes all data there. Make sure first that the previous hook or clone has ended."},
     {u"deletes-data", u"It deletes all data there, including what only that server has."},
+    // Blockers
+    {u"no-recovery", u"there is no recovery for %1 on %2"},
+    {u"make-read-only", u"%1 was replaced: Baton makes it read-only, and tries until it holds"},
+    {u"opened-again", u"%1 was replaced, and somebody made it writable again: Baton leaves it so"},
+    {u"may-be-meant", u"%1 may accept writes on purpose, so Baton leaves it so"},
+    {u"not-chosen", u"Baton does not know whether %1 is to accept writes"},
+    {u"in-downtime", u"%1 is in downtime until %2"},
+    {u"replicas-in-downtime", u"every replica of %2 is in downtime"},
+    {u"in-maintenance", u"%1 is in maintenance"},
+    {u"not-leader", u"this node is not the leader; the leader recovers"},
+    {u"no-raft-quorum", u"no raft quorum: %1"},
+    {u"backend-away", u"the backend does not respond, so the recovery could not be recorded"},
+    {u"not-fenced", u"the backend does not respond, so Baton does not make %1 read-only"},
+    {u"disabled", u"recoveries are disabled globally (disable-global-recoveries)"},
+    {u"paused", u"%1 has paused automatic failover (%2)"},
+    {u"paused-until", u"%1 has paused automatic failover until %3 UTC (%2)"},
+    {u"braked", u"the failover brake engaged at %1 UTC, because %2 masters failed within a short time"},
+    {u"not-named", u"%1 does not name cluster %2 (alias %3)"},
+    {u"nobody-asked", u"no replica has been asked yet whether %1 is down"},
+    {u"not-standing", u"the master has been found dead for %1; FailureConfirmationMilliseconds asks for %2"},
+    {u"may-be-stalled", u"%1 may only be stalled; Baton waits %2 more (%3)"},
+    {u"replica-restarts", u"%1 is being restarted, and may be the only replica with the last acknowledged commits; Baton waits %2 more for it"},
+    {u"group-decides", u"%1 belongs to a group, which chooses its writable servers itself"},
+    {u"site-closes", u"a raft node does not respond, and may be cut off together with %1; FenceMasterOnIsolation gives it %2 to make that read-only"},
+    {u"no-witness-left", u"no replica could confirm whether %1 is down: they are in downtime, stopped or unreachable"},
+    {u"settling", u"this has been so for %1; Baton acts when it stays so for %2"},
+    {u"not-set", u"%1 is not set"},
+    {u"locked", u"a session has locked the tables of %1, and no other master would change that"},
+    {u"unacknowledged", u"no replica acknowledges what %1 commits, so none is known to have it"},
+    {u"recovery-running", u"a recovery of %1 is running"},
+    {u"recovered-lately", u"recovery %1 blocks another one of cluster %2 for %3 (RecoveryPeriodBlockSeconds)"},
+    {u"noop", u"Baton runs with --noop: the plan is recorded and nothing is changed"},
+    {u"noop-test", u"Baton runs with --noop: it would restart the IO thread of %1 to learn whether the master is dead; the plan is "
+        "recorded and nothing is changed"},
+    // Their remedies
+    {u"set-it", u"set %1 to true"},
+    {u"set-seconds", u"set %1 to how long that may last, or replace the master yourself: recover -i %2"},
+    {u"start-acknowledging", u"start or add a replica that can acknowledge"},
+    {u"start-one-of", u"start replication on one of %1"},
+    {u"semi-sync-off", u"in an emergency, set rpl_semi_sync_master_enabled (rpl_semi_sync_source_enabled) to OFF on the master, after which a "
+        "failover can lose commits"},
+    {u"verify-restored", u"first make sure that no other server was promoted, because Baton's records were restored"},
+    {u"goes-alone", u"Baton's leader lets the master commit alone after a few seconds; without a leader, first make sure that no "
+        "other server was promoted, then set rpl_semi_sync_master_enabled "
+        "(rpl_semi_sync_source_enabled) to OFF there, after which a failover can lose commits"},
+    {u"leave-strict", u"in an emergency, set Durability to lossless and reload, because under strict Baton switches semi-sync on again; the master "
+        "then commits alone, and is not replaced until a replica has caught up"},
+    {u"end-downtime", u"end the downtime, or force the recovery"},
+    {u"end-maintenance", u"end the maintenance, or force the recovery"},
+    {u"restore-quorum", u"the other nodes may have promoted another server, so rule that out before you release commits or make a server "
+        "writable; start the other raft nodes, or fix the network to them"},
+    {u"restore-backend", u"restore the backend database"},
+    {u"enable", u"enable-global-recoveries, or force the recovery"},
+    {u"resume", u"resume-failover -alias %1, or force the recovery"},
+    {u"release-brake", u"check the network, then release-failover-brake -alias %1, or -alias '*' for all clusters"},
+    {u"name-it", u"add the cluster to %1, or recover it once: recover -i %2"},
+    {u"acknowledge", u"acknowledge that recovery, or force this one"},
+    {u"stop-waiting", u"set rpl_semi_sync_master_enabled (rpl_semi_sync_source_enabled) to 0 there; a master needs it, a replica does not"},
+    {u"office", u"set-read-only -i %1 ends that; it lacks the new master's writes, so rejoin it before you switch back"},
+    {u"switch-back", u"if it is to be the master again, switch over to it: graceful-master-takeover-auto -i %1 -d %1"},
+    {u"close-it", u"set-read-only -i %1 ends that; if it is on purpose, a downtime silences this"},
+    {u"close-master", u"set-read-only -i %1 ends that; a downtime silences this, but then Baton does not recover when %1 dies"},
+    {u"take-back", u"rejoin -i %1 makes it a replica of the new master; if it is to stay alone, forget it (forget -i %1), or a downtime silences this"},
+    {u"keep-one-master", u"make one of them read-only (set-read-only); if they are separate on purpose, give each cluster its own alias"},
+    {u"rejoin-replica", u"rejoin -i %1 moves it to the new master"},
+    {u"allow-writes", u"set-writeable -i %1 makes it writable; after a fence, use unfence instead"},
+    // Evidence
+    {u"answers", u"%1 responds"},
+    {u"refuses", u"%1 is up, but refuses Baton: %2"},
+    {u"waits", u"%1 is up: it responds over a new connection, but a query hangs: %2"},
+    {u"trying-anew", u"a new connection to %1 is being tried"},
+    {u"not-asked", u"%1 has not been asked yet"},
+    {u"ask-again", u"%1 has to be asked again"},
+    {u"void", u"what is known of %1 is older than Baton's start, suspension or clock jump %2 ago"},
+    {u"not-known", u"%1 is not known in cluster %2"},
+    {u"lives", u"%1 does not respond to Baton, but is up: %2"},
+    {u"no-replicas", u"%1 has no replicas that could confirm whether it is down"},
+    {u"no-witness", u"no replica of %2 responds to Baton"},
+    {u"witnesses-in-downtime", u"every replica of %2 that responds is in downtime"},
+    {u"never-answered", u"%1 has never responded to Baton, so its silence proves nothing"},
+    {u"yet-to-be-heard", u"%1 of %2 replicas of %3 have not responded yet: %4"},
+    {u"all-testify", u"no replica that was asked can reach %2: %3"},
+    {u"cannot-testify", u"%1 cannot tell whether %2 is down"},
+    {u"cannot-know", u"not counted, because they cannot confirm it: %1"},
+    {u"ask-after-test", u"an IO thread was restarted and did not connect; %1 must be asked again"},
+    {u"tested", u"%1; no other replica that was asked receives anything from the master"},
+    {u"some-say-gone", u"%1 of %2 replicas asked report that %3 is down; the others: %4"},
+    {u"test-later", u"the next IO thread may be restarted as a test in %1"},
+    {u"no-test", u"no IO thread may be restarted as a test"},
+    {u"in-the-way", u"%1 is not read-only yet; in the way: %2"},
+    // Remedies for a lack of evidence
+    {u"clear-the-way", u"stop the server with kill -9, because KILL or a shutdown can report waiting commits as successful"},
+    {u"let-in", u"restore Baton's access"},
+    {u"end-lock", u"SHOW PROCESSLIST on %1 shows which session holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump "
+        "thread: end it, or wait"},
+    {u"restore-connection", u"restore the connection between Baton and %1"},
+    {u"check-own-network", u"check Baton's own network first"},
+    {u"end-a-downtime", u"end the downtime of a replica, or force the failover"},
+    {u"check-name", u"check the name and the grants under which Baton knows it"},
+    {u"start-replication", u"start its replication (or restore Baton's access), or put it into downtime"},
+    {u"make-sure", u"make sure that the master is dead, then force the failover"},
 });
 // clang-format on
 
 } // namespace
 
-QString toClause(const Wording &wording)
+QStringView patternNamed(QStringView code)
 {
-    const auto *row = std::ranges::find(kWordings, wording.code, &WordingRow::code);
-    Q_ASSERT(wording.code.isEmpty() || row != kWordings.end());
-    return row == kWordings.end() ? wording.code.toString() : withArguments(row->text, wording.args);
-}
-
-QString toText(const Wording &wording)
-{
-    QString text = toClause(wording);
-    if (!text.isEmpty() && !text.endsWith(u'.') && !text.endsWith(u';'))
-        text += u'.';
-    static const QRegularExpression word(u"^[a-z]+ "_s); // the names of servers and commands keep their case
-    return text.contains(word) ? text.replace(0, 1, text.front().toUpper()) : text;
+    static const auto patterns = [] {
+        QHash<QStringView, QStringView> byCode;
+        for (const PhraseRow &row : kPhraseRows)
+            byCode.insert(row.code, row.text);
+        return byCode;
+    }();
+    return patterns.value(code);
 }
 
 } // namespace baton
