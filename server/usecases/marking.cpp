@@ -415,6 +415,13 @@ Result<int> Marking::acknowledge(const QString &by, const AckScope &scope, const
         BATON_TRY(more, acknowledge(by, byAlias, comment));
         count += more;
     }
+    // Without an alias of its own, a cluster's recoveries have only the names of its former masters.
+    for (const QString &name : scope.clusterAlias == scope.clusterName ? scope.formerClusterNames : QStringList()) {
+        AckScope byName;
+        byName.clusterName = name;
+        BATON_TRY(more, acknowledge(by, byName, comment));
+        count += more;
+    }
     return count;
 }
 

@@ -29,6 +29,7 @@ static AckScope scopeOfCluster(const HandlerParts &parts, const QString &text)
     const auto cluster = parts.clusters.byHint(text);
     scope.clusterName = cluster ? cluster.value()->name : text;
     scope.clusterAlias = cluster ? cluster.value()->alias : text;
+    scope.formerClusterNames = cluster ? cluster.value()->formerNames : QStringList();
     return scope;
 }
 

@@ -148,6 +148,7 @@ Status ackClusterRecoveries(const CommandContext &context)
     AckScope scope;
     scope.clusterName = cluster->name;
     scope.clusterAlias = cluster->alias;
+    scope.formerClusterNames = cluster->formerNames;
     return acknowledge(context, scope);
 }
 

@@ -73,6 +73,7 @@ struct AckScope {
     InstanceKey key;
     QString clusterName;
     QString clusterAlias;
+    QStringList formerClusterNames{}; ///< Marking acknowledges these one by one
 };
 
 /// topology_failure_detection, topology_recovery, topology_recovery_steps and blocked_topology_recovery. Any thread;

@@ -251,7 +251,8 @@ class OnceInThePeriod(Failover):
             self.holds_for(3, lambda: self.baton.finding(successor.name)["evidence"]["gate"]["gate"] == "anti-flapping",
                            "it is not tried again and again")
             self.assertEqual(len(self.baton.recoveries()), 1)
-            self.baton.api("ack-all-recoveries?comment=seen")
+            # The cluster has no alias, and the first recovery is stored under the name that it had then.
+            self.baton.api(f"ack-recovery/cluster/{successor.address}?comment=seen")
             self.baton.wait_recovered(successor.name)
 
 
