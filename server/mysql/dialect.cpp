@@ -206,8 +206,8 @@ QString ReplicationWords::pointAt(const InstanceKey &master, const Coordinates &
                    option("LOG_FILE", sqlQuoted(place.file)), option("LOG_POS", QString::number(place.position))});
 }
 
-QString ReplicationWords::attach(const InstanceKey &master, const Coordinates &place,
-                                 const LinkSettings &settings) const
+QString ReplicationWords::attach(const InstanceKey &master, const Coordinates &place, const LinkSettings &settings,
+                                 qint64 delay) const
 {
     QStringList options{option("HOST", sqlQuoted(master.host)), option("PORT", QString::number(master.port))};
     if (place.isEmpty())
@@ -215,7 +215,7 @@ QString ReplicationWords::attach(const InstanceKey &master, const Coordinates &p
     else
         options << QString::fromLatin1(m_dialect.change.byCoordinates) << option("LOG_FILE", sqlQuoted(place.file))
                 << option("LOG_POS", QString::number(place.position));
-    options << option("DELAY", QStringLiteral("0"));
+    options << option("DELAY", QString::number(delay));
     return change(options + optionsOf(settings));
 }
 

@@ -174,7 +174,8 @@ public:
     QString pointAt(const InstanceKey &master, const Coordinates &place) const;
     /// Makes a server that has no master a replica, without a delay: from `place` in the master's binary log, or by GTID if that is empty.
     /// One statement, so that no link is ever left without its account.
-    QString attach(const InstanceKey &master, const Coordinates &place, const LinkSettings &settings) const;
+    QString attach(const InstanceKey &master, const Coordinates &place, const LinkSettings &settings,
+                   qint64 delay = 0) const;
     /// Starts both threads; the applier stops by itself at `place` in the master's log.
     QString startUntil(const Coordinates &place) const;
     /// Changes only the host name, and so keeps credentials and TLS. Without GTID the replica would then begin at the new host's first log,

@@ -41,7 +41,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "policies", "semisyncfacts",
         "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins", "draining", "cloning",
-        "powerfailures", "laterequests", "members", "plannedwork", "lockedout")
+        "powerfailures", "laterequests", "members", "plannedwork", "lockedout", "delayed")
 CHAOS = ("chaos", "parting", "splitting", "pointing", "durability", "repairing")
 PUBLISHING = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging", "wrongroutes", "proxyfaults",
               "drilling", "sites", "patching", "farapart", "formerleaders")
@@ -66,7 +66,7 @@ SHORTER = {"mariadb": ("killing", "hanging", "allclear", *SWIFT),
                        "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring", "accounts"),
            "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting", "adding", "saving", "addresses",
                        "durability", "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins",
-                       "powerfailures", "laterequests", "members", "plannedwork", "lockedout"),
+                       "powerfailures", "laterequests", "members", "plannedwork", "lockedout", "delayed"),
            "mysql80": _BY_SERVER,
            # Its words are what differs.
            "mysql8020": ("discovery", "asking", "logs", "inventory", "killing", "hanging", "trusting", "moving", "switching", "returning",

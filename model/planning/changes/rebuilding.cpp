@@ -350,6 +350,11 @@ Status rebuild(const Change &change)
     restarted.instance.semiSync.masterEnabled = restarted.instance.semiSync.available;
     change.writer.attachFormerMaster(restarted, master->key(), OnFailure::Abort).by =
         accountHolder(change.fleet, master, change.server->key());
+    if (const qint64 delay = change.server->instance.replication.sqlDelay; delay > 0)
+        change.writer.plan().warn(u"delay-removed",
+                                  QStringLiteral("the copy may not have the delay of %1. To delay it again: "
+                                                 "delay-replication -i %1 -duration %2s"),
+                                  {change.name(), QString::number(delay)});
     stages.stage(QStringLiteral("End its downtime"));
     stages.step(StepKind::EndDowntime, change.server->key(), QStringLiteral("It can take over again."),
                 OnFailure::Continue);

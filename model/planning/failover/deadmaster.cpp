@@ -426,7 +426,7 @@ void writeAccount(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
                 .step(StepKind::PutTag, key, QStringLiteral("Baton moves it below the new master when it is back."),
                       OnFailure::Continue)
                 .text = kMissedFailoverTag.toString() + u'=' + c.failed->key().toString();
-        if (c.policy.detachLostReplicas && lost && isReachable(*lost)) {
+        if (c.policy.detachLostReplicas && lost && isReachable(*lost) && !holdsBackTransactions(lost->instance)) {
             writer.step(StepKind::DetachMasterHost, key,
                         QStringLiteral("It must not continue from the old master should that return "
                                        "(DetachLostReplicasAfterMasterFailover)."),

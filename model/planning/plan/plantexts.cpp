@@ -37,6 +37,11 @@ bool keepsSemiSync(const Plan &plan, const FailoverCase &c)
     return acknowledging >= std::max(1, before.waitForReplicaCount);
 }
 
+bool holdsBackTransactions(const Instance &replica)
+{
+    return replica.replication.sqlDelay > 0 && !hasAppliedAll(replica);
+}
+
 void addWarnings(Plan &plan, const FailoverCase &c)
 {
     const QString successor = c.successor->key().toString();
@@ -77,6 +82,13 @@ void addWarnings(Plan &plan, const FailoverCase &c)
                       QStringLiteral("%1 is no longer delayed, because it had to apply its relay log. To delay it "
                                      "again: delay-replication -i %1 -duration %2s"),
                       {key.toString(), delay});
+        else if (const ServerPtr lost = c.cluster.find(key);
+                 lost && isReachable(*lost) && holdsBackTransactions(lost->instance))
+            plan.warn(
+                u"delay-kept",
+                QStringLiteral("%1 cannot follow the new master now. It keeps its delay and its relay log; when it has "
+                               "applied that: rejoin -i %1"),
+                {key.toString()});
     }
     plan.warnOfEach(u"channels-left", feedsLeftToPeople(c));
     if (!c.policy.applyPromotion) {

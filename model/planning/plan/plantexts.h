@@ -13,6 +13,9 @@ QList<InstanceKey> keysWith(const Plan &plan, ReplicaFate fate);
 /// that give them, because otherwise its first write would hang.
 bool keepsSemiSync(const Plan &plan, const FailoverCase &c);
 
+/// Whether it is delayed, and has not applied its relay log. To be detached, it would have to apply all of that at once.
+bool holdsBackTransactions(const Instance &replica);
+
 /// What an operator should know in advance: known loss, errant transactions, settings that limit the failover.
 void addWarnings(Plan &plan, const FailoverCase &c);
 

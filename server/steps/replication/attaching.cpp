@@ -304,7 +304,9 @@ Result<QStringList> attachmentOf(const Instance &server, const Entrance &to)
     QStringList statements;
     if (counting == GtidUse::MariaDb)
         statements << QStringLiteral("SET GLOBAL gtid_slave_pos = %1").arg(sqlQuoted(positionOf(server, to.position)));
-    return statements << words.attach(to.master, counting == GtidUse::None ? place : Coordinates{}, settings);
+    // A replica keeps its delay. A server without a source may still have that of an earlier life.
+    const qint64 delay = server.replication.master.host.isEmpty() ? 0 : server.replication.sqlDelay;
+    return statements << words.attach(to.master, counting == GtidUse::None ? place : Coordinates{}, settings, delay);
 }
 
 StepOutcome attach(ServerJob &job, const Entrance &to, Threads starts, const Clock &clock, Deadline deadline)

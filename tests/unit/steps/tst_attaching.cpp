@@ -44,6 +44,15 @@ class TstAttaching : public QObject
     static void asBuilt(ServerBuilder &) {}
 
 private Q_SLOTS:
+    void aReplicaKeepsItsDelayAndAnOldMasterHasNone()
+    {
+        Instance server = serverAs(u"old"_s, 1, mariaDb);
+        server.replication.sqlDelay = 3600;
+        QVERIFY(said(attachmentOf(server, entrance(mariaDb))).contains(u"MASTER_DELAY=0"));
+        server.replication.master = {u"//dead"_s, 3306};
+        QVERIFY(said(attachmentOf(server, entrance(mariaDb))).contains(u"MASTER_DELAY=3600"));
+    }
+
     /// With coordinates it would begin at the present end of the master's log, and miss what was written meanwhile.
     void itGoesOnByGtidThoughNoLinkDoes()
     {
