@@ -13,7 +13,7 @@ bool visiblyDiffers(const Server &a, const Server &b)
     const auto self = [](const Server &server) {
         const Instance &i = server.instance;
         return std::tie(i.readOnly, i.superReadOnly, i.lagSeconds, i.gtidErrant, i.refused, i.logBin, i.binlogFormat,
-                        i.replicas);
+                        i.replicas, i.alias, i.dataCenter, i.region, i.physicalEnvironment);
     };
     const auto place = [](const Server &server) {
         return std::tie(server.clusterName, server.depth, server.isCoMaster);

@@ -53,6 +53,7 @@ private:
         row("an applier error's text", true,
             [](Server &s) { s.instance.replication.lastSqlError = QStringLiteral("x"); });
         row("GTID off", true, [](Server &s) { s.instance.replication.gtidUse = GtidUse::None; });
+        row("another data centre", true, [](Server &s) { s.instance.dataCenter = QStringLiteral("north"); });
         row("a delay", true, [](Server &s) { s.instance.replication.sqlDelay = 3600; });
         row("writeable", true, [](Server &s) { s.instance.readOnly = false; });
         row("another channel's receiver", true, [](Server &s) {
