@@ -13,7 +13,7 @@
 
 namespace baton::test {
 
-using namespace Qt::StringLiterals;
+using Qt::StringLiterals::operator""_s;
 
 /// A site whose assessments and previews a test reads as short texts.
 struct AssessedSite : PolicySite {
