@@ -52,7 +52,7 @@ class SwitchoverPage(Lossless):
     def test_a_switchover_and_a_refusal(self):
         self.show("--to db2", has="The master is now db2")
         self.await_acknowledgers("n1", "n3")
-        self.succeed("orchestrator-client -c stop-replica -i db3:3306")
+        self.succeed("baton stop-replica db3:3306")
         self.show("--to db3", has="its replication does not run", code=1)
 
 
@@ -62,7 +62,7 @@ class RollingRestartsPage(Lossless):
 
     def test_a_plan_and_a_schedule(self):
         self.show("--dry-run", has="my.cnf")
-        self.show("-at +8h", has="scheduled")
+        self.show("--at +8h", has="scheduled")
 
 
 class MovingReplicasPage(Lossless):
@@ -79,7 +79,7 @@ class DowntimeAndTagsPage(Lossless):
 
     def test_each_kind(self):
         self.show("begin-downtime")
-        self.succeed("orchestrator-client -c end-downtime -i db3:3306")
+        self.succeed("baton end-downtime db3:3306")
         self.set_rule("n2", "neutral")
         self.show("register-candidate")
         self.show_state("status", "db3:3306 takes over")

@@ -120,7 +120,7 @@ class BackupPage(ServicePage):
         self.baton.start()
         self.wait(lambda: "has never responded" in self._run("baton explain shop")[1], process.HANG_LIMIT, "explain gives no reason")
         self.holds_for(10, lambda: not self.baton.recoveries(), "the dead master was replaced")
-        self.assertEqual(self._run("orchestrator-client -c force-master-failover -i db1:3306"), (0, "db2:3306\n"))
+        self.assertEqual(self._run("baton force-master-failover -i db1:3306"), (0, "db2:3306\n"))
 
 
 class InRaftGroup(ServicePage):

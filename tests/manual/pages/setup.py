@@ -28,7 +28,7 @@ class ReadersPage(BehindHaProxy):
         self.await_readers("n2", "n3")
         self.show("tag")
         self.await_readers("n2")
-        self._run(self.examples[0].command.replace("-c tag", "-c untag"))
+        self._run(self.examples[0].command.replace("baton tag", "baton untag"))
         self.await_readers("n2", "n3")
 
 
