@@ -37,7 +37,7 @@ class MasterDown(OnMySql):
 
 
 class OldMasterRejoined(OnMySql):
-    page, sections = "runbooks/after-a-failover.md", ("Rejoin", "Check and acknowledge")
+    page, sections = "runbooks/after-a-failover.md", ("Rejoin", "Mark it as handled")
 
     def test_rejoin(self):
         self.fail_over()

@@ -24,7 +24,7 @@ class ReadersPage(BehindHaProxy):
         wanted = {self.sb.node(name).address for name in names}
         self.wait(lambda: self.proxy.readers() == wanted, process.HANG_LIMIT, f"the readers are not {names}")
 
-    def test_a_replica_is_drained(self):
+    def test_a_replica_is_taken_out_of_the_readers(self):
         self.await_readers("n2", "n3")
         self.show("tag")
         self.await_readers("n2")
