@@ -18,6 +18,7 @@ from .paths import copy_tree, sandbox_root
 from .ports import Claims
 
 TIMEOUTS = ("shipped", "tuned")
+GROUP_PORT = 33061
 # The options that a server with its own my.cnf does not get, because the command line would override that file.
 LEFT_TO_MY_CNF = ("--read-only", "--super-read-only", "--sync-binlog", "--innodb-flush-log", "--relay-log-recovery", "--binlog-format")
 
@@ -54,8 +55,8 @@ class Plan:
             kind.semi_sync_options(True)
         if self.shape == "group":
             kind.group_options("", "")
-            if self.netns or not self.gtid:
-                raise SandboxError("a group needs GTID and has no network namespaces here")
+            if not self.gtid:
+                raise SandboxError("a group needs GTID")
         if self.netns:
             network.check(self.name)
         kind.server_argv()
@@ -116,6 +117,7 @@ def _nodes(plan: Plan, claims: Claims) -> list[Node]:
     if plan.netns:
         wires = network.Network(plan.name, names)
         addresses = [(wires.address(name), plan.base_port + number if plan.distinct_ports else 3306) for number, name in enumerate(names)]
+        talk = [f"{wires.address(name)}:{GROUP_PORT}" for name in names[:shapes.MEMBERS]]
     else:
         members = shapes.MEMBERS if plan.shape == "group" else 0
         ports = claims.take(plan.count + members, plan.base_port, plan.bind or "127.0.0.1", sandbox_root())
@@ -131,6 +133,7 @@ def _nodes(plan: Plan, claims: Claims) -> list[Node]:
         node.argv = _argv(plan, node)
         if plan.shape == "group" and index < shapes.MEMBERS:
             node.argv += flavour(plan.flavor).group_options(talk[index], ",".join(talk))
+        node.argv += plan.options  # last, so that they override the others
         nodes.append(node)
     return nodes
 
@@ -152,7 +155,7 @@ def _argv(plan: Plan, node: Node) -> list[str]:
         argv += kind.read_only_options
     if plan.own_my_cnf:
         argv = [word.replace("--no-defaults", f"--defaults-file={node.my_cnf}") for word in argv if not word.startswith(LEFT_TO_MY_CNF)]
-    return argv + list(plan.options)
+    return argv
 
 
 def _verify(plan: Plan, kind, nodes: list[Node]) -> None:
