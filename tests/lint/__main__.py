@@ -7,8 +7,8 @@ import os
 import sys
 import unittest
 
-from . import (checkerexamples, checkers, effects, examples, formatting, gotchas, javascript, layers, mutationexamples, newfiles,
-               runnerexamples, sources, texts, tidy, translations)
+from . import (benchexamples, checkerexamples, checkers, effects, examples, formatting, gotchas, javascript, layers, mutationexamples,
+               newfiles, runnerexamples, sources, texts, tidy, translations)
 
 
 def on_new_files(rule):
@@ -86,7 +86,8 @@ def main() -> int:
     passed, failed, skipped = map(outcomes.count, ("passed", "failed", "skipped"))
     if chosen.self_test:
         result = unittest.TextTestRunner(stream=sys.stdout, verbosity=2).run(
-            unittest.TestSuite(map(unittest.defaultTestLoader.loadTestsFromModule, (examples, checkerexamples, mutationexamples, runnerexamples))))
+            unittest.TestSuite(map(unittest.defaultTestLoader.loadTestsFromModule,
+                                   (examples, benchexamples, checkerexamples, mutationexamples, runnerexamples))))
         for test, why in result.skipped:
             print(f"skipped {test.id()}: {why}")
         bad = len(result.failures) + len(result.errors)
