@@ -332,6 +332,7 @@ ctest_lane() {
   passed=$(grep -cE '^[0-9]+: (PASS   : .*|case .*: passed$)' "$log" || true)
   passed=$((passed - $(grep -cE '^[0-9]+: PASS   : .*::(init|cleanup)TestCase\(\)' "$log" || true)))
   failed=$(grep -cE '^[0-9]+: (FAIL!  |XPASS  |case .*: FAILED)' "$log" || true)
+  sed -i -E 's/^([0-9]+): SKIP   (:.* does not apply: )/\1: N\/A    \2/' "$log" # see BATON_ONLY_IF
   skipped=$(grep -cE '^[0-9]+: SKIP   ' "$log" || true)
   grep -E '^[0-9]+: SKIP   ' "$log" >&2 || true
   [ $status -eq 0 ] || [ "$failed" -gt 0 ] || failed=1

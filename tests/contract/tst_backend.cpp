@@ -129,8 +129,7 @@ private Q_SLOTS:
 void TstBackendContract::columnsAreUpstreams()
 {
     TempStore store;
-    if (store.backend.isSqlite())
-        return; // tests/unit/store/tst_schema.cpp looks at SQLite's columns
+    BATON_ONLY_IF(!store.backend.isSqlite(), "tests/unit/store/tst_schema.cpp looks at SQLite's columns");
     int rows = 0;
     for (const QString &line : linesOf(QStringLiteral("schema/mysqlcolumns.tsv"))) {
         const QStringList row = line.split(u'\t');
@@ -170,8 +169,7 @@ void TstBackendContract::columnsAreUpstreams()
 void TstBackendContract::indexesAreUpstreams()
 {
     TempStore store;
-    if (store.backend.isSqlite())
-        return; // tests/unit/store/tst_schema.cpp looks at SQLite's indexes
+    BATON_ONLY_IF(!store.backend.isSqlite(), "tests/unit/store/tst_schema.cpp looks at SQLite's indexes");
     for (const QString &line : linesOf(QStringLiteral("schema/mysqlindexes.tsv"))) {
         if (line.startsWith(u'#'))
             continue;

@@ -92,8 +92,7 @@ void TstConnectionContract::writersOfTwoNodesGoOneAfterTheOther()
 void TstConnectionContract::aDeadlockIsTriedAgain()
 {
     TempStore store;
-    if (store.backend.isSqlite())
-        return; // SQLite has one writer at a time
+    BATON_ONLY_IF(!store.backend.isSqlite(), "SQLite has one writer at a time");
     VERIFY_OK(put(store.db(), "a"));
     VERIFY_OK(put(store.db(), "b"));
     std::latch bothHoldOne(2);
@@ -157,8 +156,7 @@ void TstConnectionContract::aTableIsChangedAsSoonAsNobodyReadsIt()
 void TstConnectionContract::aLostConnectionIsReplaced()
 {
     TempStore store;
-    if (store.backend.isSqlite())
-        return; // a file has no connection to lose
+    BATON_ONLY_IF(!store.backend.isSqlite(), "a file has no connection to lose");
     VERIFY_OK(put(store.db(), "before"));
     QCOMPARE(store.db().read(QStringLiteral("select 1"), {}, [](const Row &) {}).valueOr(0), 1);
     cutAll(store);
@@ -170,8 +168,7 @@ void TstConnectionContract::aLostConnectionIsReplaced()
 void TstConnectionContract::aTransactionDoesNotOutliveItsConnection()
 {
     TempStore store;
-    if (store.backend.isSqlite())
-        return; // a file has no connection to lose
+    BATON_ONLY_IF(!store.backend.isSqlite(), "a file has no connection to lose");
     Status second = Done{};
     const Status done = store.db().transaction([&]() -> Status {
         BATON_CHECK(put(store.db(), "first"));
@@ -195,8 +192,8 @@ void TstConnectionContract::aTransactionDoesNotOutliveItsConnection()
 void TstConnectionContract::whoIsSuspendedAmidATransactionHoldsUpNobody()
 {
     TempStore store;
-    if (store.backend.isSqlite())
-        return; // the nodes of a shared file are on one machine, and its locks are their processes'
+    BATON_ONLY_IF(!store.backend.isSqlite(),
+                  "the nodes of a shared file are on one machine, and its locks are their processes'");
     std::latch began(1);
     std::latch wakesUp(1);
     Status late = Done{};
@@ -221,8 +218,7 @@ void TstConnectionContract::whoIsSuspendedAmidATransactionHoldsUpNobody()
 void TstConnectionContract::whatIsWrongIsSaidWithItsRemedy()
 {
     TestBackend backend;
-    if (backend.isSqlite())
-        return; // tests/unit/store/tst_database.cpp has SQLite's
+    BATON_ONLY_IF(!backend.isSqlite(), "tests/unit/store/tst_database.cpp has SQLite's");
     const auto error = [&](const std::function<void(BackendAddress &)> &change, bool mayCreate = true) {
         BackendAddress address = backend.address();
         change(address);
@@ -242,8 +238,7 @@ void TstConnectionContract::whatIsWrongIsSaidWithItsRemedy()
 void TstConnectionContract::aValueThatDoesNotFitIsRejected()
 {
     Subject s(QStringLiteral("store"));
-    if (s.store->backend.isSqlite())
-        return; // SQLite keeps texts of any length
+    BATON_ONLY_IF(!s.store->backend.isSqlite(), "SQLite keeps texts of any length");
     const Decision tooLong =
         decision::beginDowntime(kMe, at(0), kDb1, {QString(200, u'x'), QStringLiteral("why"), at(0), at(60)});
     const Outcome outcome = s.log->submit(tooLong);

@@ -12,6 +12,13 @@
 #define QTRY_VERIFY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, baton::test::kHangLimitMs)
 #define QTRY_COMPARE(actual, expected) QTRY_COMPARE_WITH_TIMEOUT(actual, expected, baton::test::kHangLimitMs)
 
+/// Ends a test that is for another server or backend than that of this row. The summary counts it as neither passed nor skipped.
+#define BATON_ONLY_IF(condition, why) \
+    do { \
+        if (!(condition)) \
+            QSKIP("does not apply: " why); \
+    } while (false)
+
 namespace baton::test {
 
 /// Makes `create` part of this room's test binary. Used through BATON_TEST; returns a value only so that it can

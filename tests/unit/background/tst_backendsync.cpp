@@ -384,8 +384,7 @@ private Q_SLOTS:
     void aBackendThatTakesNoRowsIsAway()
     {
         Synced node(true, 1ms);
-        if (!node.store.backend.isSqlite())
-            return; // the words are SQLite's
+        BATON_ONLY_IF(node.store.backend.isSqlite(), "the statements are SQLite's");
         node.storePair();
         node.tick();
         node.told();

@@ -93,8 +93,7 @@ private Q_SLOTS:
 
     void thePromotionDoesNotWaitForAHandshakeButTheRecoveryDoes()
     {
-        if (!isMariaDb())
-            return; // the servers in memory tell a login from a handshake only as MariaDB
+        BATON_ONLY_IF(isMariaDb(), "the servers in memory tell a login from a handshake only as MariaDB");
         const auto checkEnd = [](DrainSite &site) {
             const Recovery recovery = endedRecovery(site);
             QVERIFY(recovery.successful && recovery.lostReplicas.isEmpty());
@@ -130,8 +129,7 @@ private Q_SLOTS:
 
     void aReplicaThatDiesInItsHandshakeIsLostAndRejoinsLater()
     {
-        if (!isMariaDb())
-            return; // the servers in memory tell a login from a handshake only as MariaDB
+        BATON_ONLY_IF(isMariaDb(), "the servers in memory tell a login from a handshake only as MariaDB");
         roundTripsOf(killMasterOfSlowReplica, {}, [](DrainSite &site) {
             site.servers.kill(u"e3"_s);
             const Recovery recovery = endedRecovery(site);

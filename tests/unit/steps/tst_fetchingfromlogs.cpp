@@ -102,8 +102,7 @@ private Q_SLOTS:
     /// Its links share one position, and go on meanwhile.
     void otherMastersOfTheReplicaStayCounted()
     {
-        if (flavorOfRun() == Flavor::MySQL)
-            return;
+        BATON_ONLY_IF(flavorOfRun() != Flavor::MySQL, "only MariaDB's channels share a position");
         Fetching stage;
         stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.otherLinks[u"west"_s] = ServerStage::linkToX(); });
         stage.between = [&stage](const QString &, const QString &question, const auto &server) {

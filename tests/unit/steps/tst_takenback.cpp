@@ -118,8 +118,7 @@ private Q_SLOTS:
     /// Its logs are gone, and it must not take for new what it has.
     void aServerThatForgotItsTransactionsIsToldThem()
     {
-        if (flavorOfRun() == Flavor::MariaDB)
-            return; // errant ones cannot be erased there
+        BATON_ONLY_IF(flavorOfRun() != Flavor::MariaDB, "MariaDB cannot erase errant transactions");
         Interrupted one;
         one.fleet.write(u"a"_s, 2);
         QString errant;

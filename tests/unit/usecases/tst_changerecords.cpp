@@ -71,8 +71,7 @@ private Q_SLOTS:
     void theEndIsRecordedOnceTheBackendIsBack()
     {
         Town town;
-        if (!town.store.backend.isSqlite())
-            return; // the words are SQLite's
+        BATON_ONLY_IF(town.store.backend.isSqlite(), "the statements are SQLite's");
         VERIFY_OK(town.store.db().write(u"create trigger busy before update of state on baton_plan when new.state = "
                                         "'done' begin select raise(abort, 'busy'); end"_s));
         setLogSink([&town](LogLevel, const QString &text) {
