@@ -14,7 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 from mutation import trials
 from mutation.faults import Fault
-from mutation.sources import AREAS, area_of, update_copy
+from mutation.sources import AREAS, area_of, lines_changed_since, update_copy
 
 
 def parse() -> argparse.Namespace:
@@ -22,6 +22,7 @@ def parse() -> argparse.Namespace:
     parser.add_argument("where", nargs="*", help=f"an area ({', '.join(AREAS)}), a part of a path, or a fault's number")
     parser.add_argument("--seed", type=int, default=random.randrange(1_000_000), help="default: drawn")
     parser.add_argument("--count", type=int, default=100, help="how many faults to draw; 0 takes all (default: %(default)s)")
+    parser.add_argument("--since", metavar="COMMIT", help="only faults in lines that have changed since then")
     parser.add_argument("--seconds", type=float, default=60, help="of tests for each fault; 0 only lists those that no test reaches")
     parser.add_argument("--module", action="append", choices=trials.MODULES, help="only the tests of this module; repeat for more")
     parser.add_argument("--jobs", type=int, default=os.cpu_count())
@@ -44,8 +45,11 @@ def drawn(faults: list[Fault], seed: int, count: int) -> list[Fault]:
 def main() -> int:
     options = parse()
     candidates = [fault for fault in update_copy() if not options.where or any(is_named(fault, word) for word in options.where)]
+    if options.since:
+        changed = {path: lines_changed_since(options.since, path) for path in {fault.path for fault in candidates}}
+        candidates = [fault for fault in candidates if fault.line in changed[fault.path]]
     if not candidates:
-        sys.exit(f"There is no fault in {', '.join(options.where)}; see ./dev mutate --help.")
+        sys.exit(f"There is no fault in {', '.join(options.where) or 'the changed lines'}; see ./dev mutate --help.")
     if options.targets:
         print("baton", *(f"tst_unit_{module}" for module in options.module))
         return 0

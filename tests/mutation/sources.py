@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The code that gets faults, and the copy of the repository that has them."""
 
+import re
 import subprocess
 from fnmatch import fnmatch
 from pathlib import Path
@@ -16,6 +17,12 @@ AREAS = {
     "guarantee": ["model/durability/*", "model/planning/acknowledgersteps", "model/planning/changes/lastacknowledger",
                   "model/planning/failover/losschecks", "server/background/repair/durability*", "server/plans/durabilityrecords",
                   "server/plans/handshakes", "server/plans/managedplans", "server/plans/recordsteps"],
+    "members": ["model/membership/*", "model/planning/singlemaster", "server/background/housekeeping/clusterkeeper",
+                "server/background/repair/formermasters", "server/plans/clusterrecords", "server/plans/doubtfulpromotion",
+                "server/recovery/demotedmasterwork", "server/recovery/failedcluster", "server/recovery/resuming"],
+    "assessment": ["model/assessment/*"],
+    "steps": ["server/steps/checks/*", "server/steps/serverjobs", "server/steps/sessions/changelock", "server/steps/undosteps",
+              "server/steps/writes/*"],
     "repairs": ["model/planning/repair/*", "server/background/repair/attempts", "server/background/repair/repairer",
                 "server/plans/repairrecords"],
     "drain": ["model/drains/*", "server/background/jobs/drainrunner", "server/usecases/drainbook"],
@@ -36,6 +43,12 @@ def area_of(path: str) -> str | None:
 def files() -> list[str]:
     listed = subprocess.check_output(["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard"], cwd=ROOT, text=True)
     return sorted(path for path in set(listed.split("\0")) if (ROOT / path).is_file())
+
+
+def lines_changed_since(commit: str, path: str) -> set[int]:
+    hunks = subprocess.check_output(["git", "diff", "--unified=0", commit, "--", path], cwd=ROOT, text=True)
+    return {line for first, count in re.findall(r"^@@ \S+ \+(\d+)(?:,(\d+))? @@", hunks, re.MULTILINE)
+            for line in range(int(first), int(first) + int(count or 1))}
 
 
 def update_copy() -> list[Fault]:

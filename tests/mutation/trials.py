@@ -18,8 +18,8 @@ from pathlib import Path
 from mutation.faults import Fault
 from mutation.sources import COPY
 
-MODULES = ["api", "background", "cli", "decisions", "durability", "model", "plans", "publishing", "recovery", "service", "simulation",
-           "usecases", "wiring"]
+MODULES = ["api", "background", "cli", "decisions", "discovery", "durability", "model", "plans", "publishing", "recovery", "service",
+           "simulation", "steps", "usecases", "wiring"]
 BIN = COPY / "build/dev/bin"
 MEASURED = COPY / "build/reached"
 HANG_SECONDS = 1200

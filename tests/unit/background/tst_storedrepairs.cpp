@@ -29,7 +29,14 @@ class TstStoredRepairs : public QObject
         QString tick(const Admit &admit = admitAll)
         {
             QStringList done;
-            FleetPtr fleet = std::make_shared<const FleetSnapshot>(snapshotOf(cluster()));
+            FleetSnapshot snapshot = snapshotOf(cluster());
+            if (instance("a").replication.master.isDetached()) {
+                const auto apart = std::make_shared<Server>(server("a"));
+                apart->clusterName = apart->key().toString();
+                snapshot.servers.insert(apart->key(), apart);
+                snapshot.clusters.insert(apart->clusterName, std::make_shared<const Cluster>());
+            }
+            FleetPtr fleet = std::make_shared<const FleetSnapshot>(snapshot);
             Repairer::Parts parts = repairParts(
                 clock, [&fleet] { return fleet; },
                 [&](const ChangeOrder &order) { return done << order.command, result; });
@@ -57,6 +64,16 @@ private Q_SLOTS:
         QCOMPARE(s.tick(refusing(AutoAction::Durability)), u"");
         s.isDue = false;
         QCOMPARE(s.tick(), u"review");
+    }
+
+    /// A detached replica is a cluster of its own, so a pause of the master's cluster does not name it.
+    void aBlockerOfTheMasterCoversADetachedReplica()
+    {
+        Site s;
+        s.instance("a").replication.master.host = u"//m"_s;
+        const Admit notForMaster = [](AutoAction, const InstanceKey &server) { return server != keyOf(u"m"_s); };
+        QCOMPARE(s.tick(), u"review repair");
+        QCOMPARE(s.tick(notForMaster), u"review");
     }
 
     void whatKeepsItWaitingIsLogged()

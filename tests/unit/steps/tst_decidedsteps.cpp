@@ -3,6 +3,7 @@
 #include "server/steps/replication/attaching.h"
 #include "server/steps/replication/moving.h"
 #include "server/steps/replication/waitingsteps.h"
+#include "server/steps/sessions/changelock.h"
 #include "server/steps/writes/endwriting.h"
 #include "tests/support/handclock.h"
 #include "tests/support/scriptedsession.h"
@@ -335,6 +336,18 @@ private Q_SLOTS:
         const auto earlier = stage.fleet.connect({u"b"_s, 3306});
         QVERIFY(earlier->execute(u"DO GET_LOCK('baton-change', 0)"_s).ok());
         QVERIFY(stage.run(StepKind::StopReceiver, u"b"_s).status.ok());
+        QCOMPARE(stage.heard(u"b"_s).filter(QRegularExpression(u"^KILL "_s)).size(), 1);
+    }
+
+    /// Otherwise a request of the session that has the lock meanwhile could undo the step.
+    void aStepThatHasToReconnectTakesTheLockAgain()
+    {
+        ServerStage stage;
+        QVERIFY(stage.run(StepKind::FlushLogs, u"b"_s).status.ok());
+        const auto other = stage.fleet.connect({u"b"_s, 3306});
+        QVERIFY(takeChangeLock(*other).valueOr(false)); // ends the step's connection
+        QVERIFY(stage.run(StepKind::StopReceiver, u"b"_s).status.ok());
+        QVERIFY(!other->execute(u"DO 1"_s).ok());
         QCOMPARE(stage.heard(u"b"_s).filter(QRegularExpression(u"^KILL "_s)).size(), 1);
     }
 
