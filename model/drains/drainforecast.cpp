@@ -367,6 +367,9 @@ DrainedCluster forecastDrain(const ConcernedCluster &concerned, const DrainSelec
         result.notes.removeIf(std::not_fn(namesUnreliableServer));
         result.needsConsent = false;
     }
+    std::ranges::stable_partition(result.notes, [](const Phrase &note) {
+        return note.code() == u"drain-alone" || note.code() == u"drain-no-candidate"; // the worst first
+    });
     return result;
 }
 
