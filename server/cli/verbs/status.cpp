@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/api/wholecommands.h"
 #include "model/json/jsontext.h"
 #include "model/readiness/protection.h"
 #include "model/text/printable.h"
@@ -135,6 +134,15 @@ QString roleOf(const QJsonValue &server, const QString &master, const QString &d
     return words.join(u", ");
 }
 
+QString lagText(const QJsonValue &server)
+{
+    if (server[u"lagSeconds"].isNull())
+        return {};
+    const QString lag = u"%1 s"_s.arg(server[u"lagSeconds"].toInteger());
+    const qint64 delay = server[u"delaySeconds"].toInteger();
+    return delay > 0 ? u"%1 (delay %2 s)"_s.arg(lag).arg(delay) : lag;
+}
+
 QJsonObject serverStatus(const QJsonValue &server, const QJsonArray &all, const QString &master,
                          const QJsonArray &readers, const QString &detachedRole, const QJsonValue &assessment)
 {
@@ -155,6 +163,7 @@ QJsonObject serverStatus(const QJsonValue &server, const QJsonArray &all, const 
     return {{u"server"_s, name},
             {u"role"_s, roleOf(server, master, detachedRole, assessment)},
             {u"lagSeconds"_s, hasLag ? lag[u"Int64"] : QJsonValue()},
+            {u"delaySeconds"_s, server[u"SQLDelay"].toInteger()},
             {u"semiSync"_s, isUp ? semiSync : QString()},
             {u"version"_s, server[u"Version"].toString().section(u'-', 0, 0)},
             {u"dataCenter"_s, server[u"DataCenter"]},
@@ -285,7 +294,7 @@ QStringList clusterLines(const QJsonObject &status)
     for (const QJsonValue one : status[u"servers"].toArray())
         rows << QStringList{one[u"server"].toString(),
                             one[u"role"].toString(),
-                            one[u"lagSeconds"].isNull() ? QString() : u"%1 s"_s.arg(one[u"lagSeconds"].toInteger()),
+                            lagText(one),
                             one[u"semiSync"].toString(),
                             one[u"version"].toString(),
                             one[u"dataCenter"].toString(),
@@ -310,7 +319,7 @@ QStringList clusterLines(const QJsonObject &status)
         const bool isShownAbove = problem[u"code"] == u"not-protected"_s
             || (problem[u"code"] == u"job-paused"_s && !status[u"jobs"].toArray().isEmpty());
         if (!isShownAbove)
-            lines << u"Problem: "_s + withWholeCommands(problem[u"text"].toString());
+            lines << u"Problem: "_s + problem[u"text"].toString();
     }
     return lines;
 }

@@ -139,6 +139,16 @@ private Q_SLOTS:
         QCOMPARE(site.run(u"status crm"_s).exit, 1);
     }
 
+    void anIntendedDelayStandsBesideTheLag()
+    {
+        Clusters site;
+        Instance &delayed = site.add(u"db"_s).servers.find(u"db1"_s).server().instance;
+        delayed.replication.sqlDelay = 3600;
+        delayed.lagSeconds = 3601;
+        site.serve();
+        QVERIFY(site.run(u"status db"_s).out.contains(u" 3601 s (delay 3600 s) "));
+    }
+
     void theWorstClusterComesFirst_data()
     {
         QTest::addColumn<bool>("hasAssessments");
