@@ -20,6 +20,7 @@ static constexpr Role<Trouble> kFindingRoles[] = {
     {"code", [](const T &t) -> QVariant { return t.code; }},
     {"codes", [](const T &t) -> QVariant { return t.codes; }},
     {"sentence", [](const T &t) -> QVariant { return t.sentence; }},
+    {"sentencePhrase", [](const T &t) -> QVariant { return t.sentencePhrase; }},
     {"state", [](const T &t) -> QVariant { return int(t.facts.state); }},
     {"problems", [](const T &t) -> QVariant { return toVariants(t.facts.problems); }},
     {"ioStopped", [](const T &t) -> QVariant { return t.facts.ioStopped; }},
@@ -72,6 +73,7 @@ static Trouble withFinding(Trouble trouble, const KnownFinding &finding)
     trouble.codes = finding.codes;
     trouble.code = finding.mainCode();
     trouble.sentence = finding.sentence;
+    trouble.sentencePhrase = finding.sentencePhrase;
     trouble.why = finding.why;
     trouble.remedy = finding.remedy;
     trouble.gate = finding.gate;

@@ -17,7 +17,7 @@ struct Trouble {
     QString code, codes, sentence, why, remedy;
     ui::Gate::Value gate = ui::Gate::None;
     QString gateWhy, gateRemedy;
-    QVariant gateWhyPhrase, gateRemedyPhrase; ///< see KnownFinding
+    QVariant sentencePhrase, gateWhyPhrase, gateRemedyPhrase; ///< see KnownFinding
     MaybeMs since;
     QJsonObject problem; ///< of the assessment; empty for a downtime, and with a service that makes none
     bool isSilenced() const { return facts.downtimed && !counts; }

@@ -101,7 +101,7 @@ struct KnownFinding {
     ui::Gate::Value gate = ui::Gate::None;
     QString gateWhy, gateRemedy;
     /// The four texts as the service codes them for translators: lists of `{code, args}`, empty where it does not.
-    QVariant whyPhrase, remedyPhrase, gateWhyPhrase, gateRemedyPhrase;
+    QVariant sentencePhrase, whyPhrase, remedyPhrase, gateWhyPhrase, gateRemedyPhrase;
 
     /// The code that `sentence` is about: the analysis code, else a structure code.
     QString mainCode() const;

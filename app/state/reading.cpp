@@ -250,6 +250,7 @@ KnownFinding FeedReader::finding(const QJsonObject &json) const
     finding.code = analysis[u"Analysis"].toString();
     finding.codes = json[u"codes"].toString();
     finding.sentence = analysis[u"Description"].toString();
+    finding.sentencePhrase = json[u"descriptionPhrase"].toVariant();
     finding.actionable = analysis[u"IsActionableRecovery"].toBool();
     finding.downtimed = analysis[u"IsDowntimed"].toBool();
     readEvidence(finding, json[u"evidence"].toObject(), now);

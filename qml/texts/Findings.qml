@@ -6,11 +6,11 @@ import Baton
 
 /// What an analysis result says, in the user's language. The service's own sentence is translated, because one code has several.
 QtObject {
-    function sentence(code, told) {
+    function sentence(code, told, phrase) {
         // Of a warning about the structure alone, the service says that it has found no problem, and at most adds details.
         const details = told.replace(/^No problem found\. ?/, "")
         if (told !== "" && details === told)
-            return Phrases.said(told)
+            return Phrases.of(phrase, told)
         return [structure(code) ?? code, Phrases.said(details)].filter(part => part !== "").join(" ")
     }
     /// The same after the name of its server.

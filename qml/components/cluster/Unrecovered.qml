@@ -22,6 +22,7 @@ Column {
             required property string title
             required property string code
             required property string sentence
+            required property var sentencePhrase
             required property int gate
             required property string gateWhy
             required property string gateRemedy
@@ -39,7 +40,7 @@ Column {
             }
             BText {
                 width: parent.width
-                text: Findings.sentence(row.code, row.sentence)
+                text: Findings.sentence(row.code, row.sentence, row.sentencePhrase)
                 wrapMode: Text.Wrap
             }
             LinkText {

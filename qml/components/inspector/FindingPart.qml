@@ -58,10 +58,11 @@ InspectorPart {
         delegate: MarkRow {
             required property string code
             required property string sentence
+            required property var sentencePhrase
             objectName: "otherFinding:" + code
             width: parent.width
             iconName: "note"
-            text: code !== "" && code !== part.server.findingCode ? Findings.sentence(code, sentence) : ""
+            text: code !== "" && code !== part.server.findingCode ? Findings.sentence(code, sentence, sentencePhrase) : ""
             note: code
         }
     }

@@ -26,6 +26,7 @@ void writeFinding(JsonWriter &out, const FindingView &view, const WireContext &c
     writeTexts(out, conditionsOf(view.finding.row));
     out.flag("skippableDueToMaintenance", view.finding.skippableDueToMaintenance);
     out.text("codes", view.finding.codesText());
+    out.phrase("description", view.finding.description);
     out.name("evidence");
     writeEvidence(out, view.finding.evidence, &view.gate, context.now);
     if (!view.finding.otherRows.isEmpty()) {

@@ -161,6 +161,7 @@ private Q_SLOTS:
             explanation[u"summary"].toString().contains(QStringLiteral("RecoverMasterClusterFilters names no such")));
         const QJsonValue finding = explanation[u"findings"][0];
         QCOMPARE(finding[u"row"].toInt(), 7);
+        QCOMPARE(finding[u"description"], finding[u"analysis"][u"Description"]);
         QCOMPARE(finding[u"conditions"][0].toString(), QStringLiteral("it is a master"));
         QCOMPARE(finding[u"evidence"][u"witnesses"][0][u"said"].toString(), QStringLiteral("Connecting, error 2003"));
         QCOMPARE(finding[u"evidence"][u"gate"][u"remedy"].toString(), QStringLiteral("Add it."));
