@@ -116,6 +116,14 @@ static QString flagsOf(const CommandSpec &spec)
     return text + u"  Example: "_s + example + u'\n';
 }
 
+const CommandSpec *findHttpOnlyCommand(const QString &name)
+{
+    const auto found = std::ranges::find_if(commandSpecs(), [&name](const CommandSpec &spec) {
+        return !spec.isLocal() && spec.word.kind == CommandSpec::Word::Kind::None && spec.names().contains(name);
+    });
+    return found == commandSpecs().end() ? nullptr : &*found;
+}
+
 QStringList ownWords()
 {
     QStringList words;
@@ -128,7 +136,7 @@ QStringList ownWords()
 
 bool hasHelp(const QString &topic)
 {
-    return ownWords().contains(topic) || findCommand(topic);
+    return ownWords().contains(topic) || findCommand(topic) || findHttpOnlyCommand(topic);
 }
 
 int runHelp(const QString &topic, const Streams &streams)
@@ -160,6 +168,9 @@ int runHelp(const QString &topic, const Streams &streams)
         streams.out << flagsOf(*spec);
         if (*spec->synonyms)
             streams.out << u"  Also called: "_s << QString::fromLatin1(spec->synonyms) << u'\n';
+    } else if (const CommandSpec *remote = findHttpOnlyCommand(topic)) {
+        streams.out << u"  %1.\n  Asks the running service; `baton --api URL -h` explains the flags.\n"_s.arg(
+            QString::fromLatin1(remote->summary));
     }
     return kExitDone;
 }

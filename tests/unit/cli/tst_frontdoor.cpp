@@ -175,6 +175,7 @@ private Q_SLOTS:
         QTest::newRow("-c help") << u"-c help"_s << 0 << u"Commands "_s << none << none;
         QTest::newRow("help TOPIC") << u"help clusters"_s << 0 << u"clusters:\n  Names of all clusters."_s << none
                                     << none;
+        QTest::newRow("help without -c") << u"help api"_s << 0 << u"api:\n  The raw response"_s << none << none;
         QTest::newRow("help by synonym") << u"help which-slaves"_s << 0 << u"which-slaves:\n  The"_s << none << none;
         QTest::newRow("help of what is not")
             << u"help dance"_s << 0 << u"dance:\n"_s << u"There is no command 'dance'; did you mean fence?"_s << none;
