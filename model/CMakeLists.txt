@@ -165,7 +165,6 @@ baton_add_library(baton_model
     api/commandrows.cpp
     api/wordrows.cpp
     api/commandspec.cpp
-    api/wholecommands.cpp
     api/operations.cpp
     api/operations_cluster.cpp
     api/operations_recovery.cpp

@@ -19,35 +19,35 @@
     <context>
         <name>AcknowledgeDialog</name>
         <message>
-            <source>Acknowledge the recovery of %1</source>
-            <translation>确认 %1 的切换记录</translation>
+            <source>Mark the recovery of %1 as handled</source>
+            <translation>将 %1 的切换标记为已处理</translation>
         </message>
         <message>
             <source>Reason</source>
             <translation>原因</translation>
         </message>
         <message>
-            <source>Acknowledge</source>
-            <translation>确认</translation>
+            <source>Mark as handled</source>
+            <translation>标记为已处理</translation>
         </message>
         <message>
             <source>The cluster now</source>
             <translation>集群现状</translation>
         </message>
         <message>
-            <source>Acknowledge the recoveries of %1</source>
-            <translation>确认 %1 的所有切换记录</translation>
+            <source>Mark the recoveries of %1 as handled</source>
+            <translation>将 %1 的所有切换标记为已处理</translation>
         </message>
         <message>
-            <source>An unacknowledged recovery can block the next failover for RecoveryPeriodBlockSeconds. If no other blocker is left, a master that is down now is replaced as soon as you acknowledge.</source>
-            <translation>未确认的切换可能在 RecoveryPeriodBlockSeconds 内阻止下一次故障切换。如果没有其他阻碍，确认后会立即替换当前已宕机的主库。</translation>
+            <source>An unhandled recovery can block the next failover for RecoveryPeriodBlockSeconds. If no other blocker is left, a master that is down now is replaced as soon as you do this.</source>
+            <translation>未处理的切换可能在 RecoveryPeriodBlockSeconds 内阻止下一次故障切换。如果没有其他阻碍，标记后会立即替换当前已宕机的主库。</translation>
         </message>
     </context>
     <context>
         <name>AcknowledgeLink</name>
         <message>
-            <source>Acknowledge…</source>
-            <translation>确认…</translation>
+            <source>Mark as handled…</source>
+            <translation>标记为已处理…</translation>
         </message>
     </context>
     <context>
@@ -140,8 +140,8 @@
             <translation>启用故障切换</translation>
         </message>
         <message>
-            <source>Acknowledge</source>
-            <translation>确认</translation>
+            <source>Mark as handled</source>
+            <translation>标记为已处理</translation>
         </message>
         <message>
             <source>Unblock the failover</source>
@@ -2243,7 +2243,7 @@
             <translation>隐藏</translation>
         </message>
         <message>
-            <source>Writes will stop. Type the cluster's name to continue: %1</source>
+            <source>Writes will be interrupted. Type the cluster's name to continue: %1</source>
             <translation>写入将中断。要继续，请输入集群名称：%1</translation>
         </message>
         <message>
@@ -2833,8 +2833,8 @@
             <translation>重建（删除数据）</translation>
         </message>
         <message>
-            <source>unreachable, as expected</source>
-            <translation>不可达，符合预期</translation>
+            <source>not possible on the failed master</source>
+            <translation>无法在故障主库上执行</translation>
         </message>
         <message>
             <source>%1 rejoins as a replica</source>
@@ -3129,8 +3129,8 @@
             <translation>脱离集群的从库：%1</translation>
         </message>
         <message>
-            <source>Acknowledged by %1</source>
-            <translation>由 %1 确认</translation>
+            <source>Handled by %1</source>
+            <translation>由 %1 处理</translation>
         </message>
         <message>
             <source>Elapsed</source>
@@ -3532,8 +3532,8 @@
             <translation>计划内切换：%1 在 %3接替了 %2。</translation>
         </message>
         <message>
-            <source>Acknowledge</source>
-            <translation>确认</translation>
+            <source>Mark as handled</source>
+            <translation>标记为已处理</translation>
         </message>
         <message>
             <source>Allows the next failover of this cluster</source>

@@ -19,35 +19,35 @@
     <context>
         <name>AcknowledgeDialog</name>
         <message>
-            <source>Acknowledge the recovery of %1</source>
-            <translation>確認 %1 的切換紀錄</translation>
+            <source>Mark the recovery of %1 as handled</source>
+            <translation>將 %1 的切換標記為已處理</translation>
         </message>
         <message>
             <source>Reason</source>
             <translation>原因</translation>
         </message>
         <message>
-            <source>Acknowledge</source>
-            <translation>確認</translation>
+            <source>Mark as handled</source>
+            <translation>標記為已處理</translation>
         </message>
         <message>
             <source>The cluster now</source>
             <translation>叢集現況</translation>
         </message>
         <message>
-            <source>Acknowledge the recoveries of %1</source>
-            <translation>確認 %1 的所有切換紀錄</translation>
+            <source>Mark the recoveries of %1 as handled</source>
+            <translation>將 %1 的所有切換標記為已處理</translation>
         </message>
         <message>
-            <source>An unacknowledged recovery can block the next failover for RecoveryPeriodBlockSeconds. If no other blocker is left, a master that is down now is replaced as soon as you acknowledge.</source>
-            <translation>未確認的切換可能在 RecoveryPeriodBlockSeconds 內阻止下一次容錯移轉。如果沒有其他阻礙，確認後會立即替換目前已停機的主節點。</translation>
+            <source>An unhandled recovery can block the next failover for RecoveryPeriodBlockSeconds. If no other blocker is left, a master that is down now is replaced as soon as you do this.</source>
+            <translation>未處理的切換可能在 RecoveryPeriodBlockSeconds 內阻止下一次容錯移轉。如果沒有其他阻礙，標記後會立即替換目前已停機的主節點。</translation>
         </message>
     </context>
     <context>
         <name>AcknowledgeLink</name>
         <message>
-            <source>Acknowledge…</source>
-            <translation>確認…</translation>
+            <source>Mark as handled…</source>
+            <translation>標記為已處理…</translation>
         </message>
     </context>
     <context>
@@ -140,8 +140,8 @@
             <translation>啟用容錯移轉</translation>
         </message>
         <message>
-            <source>Acknowledge</source>
-            <translation>確認</translation>
+            <source>Mark as handled</source>
+            <translation>標記為已處理</translation>
         </message>
         <message>
             <source>Unblock the failover</source>
@@ -2243,7 +2243,7 @@
             <translation>隱藏</translation>
         </message>
         <message>
-            <source>Writes will stop. Type the cluster's name to continue: %1</source>
+            <source>Writes will be interrupted. Type the cluster's name to continue: %1</source>
             <translation>寫入將中斷。若要繼續，請輸入叢集名稱：%1</translation>
         </message>
         <message>
@@ -2833,8 +2833,8 @@
             <translation>重建（刪除資料）</translation>
         </message>
         <message>
-            <source>unreachable, as expected</source>
-            <translation>無法連線，符合預期</translation>
+            <source>not possible on the failed master</source>
+            <translation>無法在故障的主節點上執行</translation>
         </message>
         <message>
             <source>%1 rejoins as a replica</source>
@@ -3129,8 +3129,8 @@
             <translation>脫離叢集的副本：%1</translation>
         </message>
         <message>
-            <source>Acknowledged by %1</source>
-            <translation>由 %1 確認</translation>
+            <source>Handled by %1</source>
+            <translation>由 %1 處理</translation>
         </message>
         <message>
             <source>Elapsed</source>
@@ -3532,8 +3532,8 @@
             <translation>計畫性切換：%1 於 %3接替了 %2。</translation>
         </message>
         <message>
-            <source>Acknowledge</source>
-            <translation>確認</translation>
+            <source>Mark as handled</source>
+            <translation>標記為已處理</translation>
         </message>
         <message>
             <source>Allows the next failover of this cluster</source>

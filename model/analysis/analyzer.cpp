@@ -49,7 +49,7 @@ Finding judge(const Cluster &cluster, const Server &server, Facts facts, const A
     finding.description =
         contacted ? describe(finding.code, finding.facts) : Phrase(u"The server has not been contacted yet.");
     if (finding.code == AnalysisCode::NoProblem && finding.facts.nobodyWrites && isFenced(server.marks))
-        finding.description = Phrase(u"The cluster is fenced, so no server is writable; unfence -i %1 ends that.")
+        finding.description = Phrase(u"The cluster is fenced, so no server is writable; baton unfence %1 ends that.")
                                   .arg(server.key().toString());
     classify(finding);
     return finding;

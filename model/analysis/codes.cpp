@@ -257,13 +257,13 @@ static Phrase describeWriter(const Facts &facts)
 Phrase describe(AnalysisCode code, const Facts &facts)
 {
     if (code == AnalysisCode::NoProblem && facts.nobodyWrites)
-        return Phrase(u"No server is writable: %1 is read-only; set-writeable -i %1 ends that.")
+        return Phrase(u"No server is writable: %1 is read-only; baton set-writeable %1 ends that.")
             .arg(facts.key.toString());
     if (code == AnalysisCode::WriteableReplica && !facts.writtenSince.isEmpty())
         return Phrase(
                    u"This old master has new writes: it was writable after a restart, or an account bypassed read_only. The newest "
                    "such transactions are %1, and no other server has them. A rebuild deletes them, and says first whether "
-                   "it can save them: rebuild -i %2.")
+                   "it can save them: baton rebuild %2.")
             .arg(facts.writtenSince, facts.key.toString());
     if (code == AnalysisCode::DeadReplicationGroupMemberWithReplicas && facts.lastCheckValid)
         return Phrase(u"The server has left group %1, so its %2 replicas get no new writes.")

@@ -8,7 +8,7 @@ namespace baton {
 // clang-format off
 std::vector<Operation> recoveryRows()
 {
-    static constexpr QueryParameter kUnacknowledged{"unacknowledged", "true: only those nobody acknowledged"};
+    static constexpr QueryParameter kUnacknowledged{"unacknowledged", "true: only those that nobody has marked as handled"};
     return {
         {OperationId::AuditRecovery, "audit-recovery", Right::Read, Where::Leader,
          {"/api/audit-recovery", "/api/audit-recovery/:page", "/api/audit-recovery/id/:id",

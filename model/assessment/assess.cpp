@@ -4,7 +4,6 @@
 #include "model/assessment/problemrules.h"
 #include "model/gtid/transactions.h"
 
-#include <QRegularExpression>
 #include <algorithm>
 
 namespace baton {
@@ -25,10 +24,7 @@ Phrase rules::startAction(const Server &server)
 
 Phrase rules::remedyAction(const Phrase &remedy)
 {
-    static const QRegularExpression command(uR"((?<![\w-])([a-z-]+) -(?:i|alias) ([\w.:-]*\w( -d [\w.:-]*\w)?))"_s);
-    static const QRegularExpression destination(uR"((`baton \S+ \S+) -d )"_s);
-    const QString text = QString(remedy).replace(command, uR"(`baton \1 \2`)"_s).replace(destination, uR"(\1 --to )"_s);
-    return text.isEmpty() ? Phrase() : Phrase{u"remedy", {remedy.worded(text)}};
+    return remedy.isEmpty() ? Phrase() : Phrase{u"remedy", {remedy}};
 }
 
 bool rules::mayLoseRows(const Plan &failover)

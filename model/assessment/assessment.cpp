@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/assessment/assessment.h"
 
-#include "model/api/wholecommands.h"
 #include "model/base/jsonarray.h"
 #include "model/text/quotedtext.h"
 
@@ -140,9 +139,9 @@ QJsonArray nextStepsJson(const Assessment &assessment)
 
 QStringList nextStepLines(const QJsonValue &step, const std::function<QString(const QString &)> &complete)
 {
-    QStringList lines{withWholeCommands(step[u"problem"].toString())};
+    QStringList lines{step[u"problem"].toString()};
     for (const QJsonValue consequence : step[u"consequences"].toArray())
-        lines << u"  Effect: "_s + withWholeCommands(consequence.toString());
+        lines << u"  Effect: "_s + consequence.toString();
     if (const QString action = step[u"action"].toString(); !action.isEmpty())
         lines << u"  Next: "_s + action;
     for (const QString &command : step[u"command"].toString().split(u'\n', Qt::SkipEmptyParts))
@@ -150,7 +149,7 @@ QStringList nextStepLines(const QJsonValue &step, const std::function<QString(co
     if (const QString risky = step[u"riskyCommand"].toString(); !risky.isEmpty())
         lines << u"  Otherwise: "_s + complete(risky) << u"    "_s + step[u"price"].toString();
     else if (const QString obstacle = step[u"price"].toString(); !obstacle.isEmpty())
-        lines << u"  Note: "_s + withWholeCommands(obstacle);
+        lines << u"  Note: "_s + obstacle;
     return lines;
 }
 

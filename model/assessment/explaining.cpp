@@ -283,7 +283,7 @@ QList<GateState> gatesWithRecord(const Explanation &explanation, const OpenItems
         const bool runs = blocking && blocking->open;
         gates.append({Gate::RecoveryInProgress, !runs,
                       runs ? Phrase(u"recovery %1 has not ended").arg(blocking->uid) : Phrase(),
-                      runs ? QStringLiteral("wait for it; acknowledge it when no node works on it") : QString()});
+                      runs ? QStringLiteral("wait for it; mark it as handled when no node works on it") : QString()});
     }
     if (!isKnown(Gate::AntiFlapping)) {
         const bool blocks = blocking && !blocking->open;

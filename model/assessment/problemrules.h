@@ -42,7 +42,7 @@ bool isDetachedByHand(const Server &server);
 /// The alias, or else the name.
 QString titleOf(const Cluster &cluster);
 Phrase startAction(const Server &server);
-/// For the remedy of a blocker, which names its commands without the program.
+/// The remedy of a blocker or an error as the next step; empty for none.
 Phrase remedyAction(const Phrase &remedy);
 /// For a master that lacks a replica to acknowledge: `action`, unless a drain keeps one from doing so.
 Phrase orUndrain(const Cluster &cluster, const Phrase &action);

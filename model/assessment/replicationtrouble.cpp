@@ -39,7 +39,7 @@ Phrase receiverTrouble(const QString &name, const QString &master, const Replica
     const Phrase why = errorOf(link.lastIoErrno, link.lastIoError);
     if (lacksKeyOfMaster(link))
         return Phrase(
-                   u"%1 receives nothing from %2: %3. start-replica -i %1 lets it log in with the master's public key.")
+                   u"%1 receives nothing from %2: %3. `baton start-replica %1` lets it log in with the master's public key.")
             .arg(name, master, why);
     if (!isStopped)
         return Phrase(u"%1 receives nothing from %2: %3. It tries again by itself.").arg(name, master, why);
@@ -50,7 +50,7 @@ Phrase troubleOn(const QString &name, const Replication &link)
 {
     const QString master = link.master.toString();
     if (link.master.host.startsWith(u"//"))
-        return Phrase(u"%1 is detached from its master: reattach-replica -i %1 undoes that.").arg(name);
+        return Phrase(u"%1 is detached from its master: `baton reattach-replica %1` undoes that.").arg(name);
     const Phrase applier = link.sqlThread == ThreadState::Stopped ? applierTrouble(name, master, link) : Phrase();
     const Phrase receiver = link.ioThread != ThreadState::Running ? receiverTrouble(name, master, link) : Phrase();
     // Threads that are both stopped without an error are started by the same command: one sentence is enough.

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/assessment/wantedalerts.h"
 
-#include "model/api/wholecommands.h"
 #include "model/assessment/alertrules.h"
 #include "model/base/placeholders.h"
 #include "model/text/quotedtext.h"
@@ -145,9 +144,9 @@ QString shortened(const QString &text, qsizetype most)
 QString problemSentences(const ClusterProblem &problem)
 {
     constexpr qsizetype kMostOfProblem = 300; // it may quote a statement
-    QString text = shortened(withWholeCommands(toSentence(problem.what)).simplified(), kMostOfProblem);
+    QString text = shortened(toSentence(problem.what).simplified(), kMostOfProblem);
     for (const Phrase &consequence : problem.consequences.mid(0, 1))
-        text += u' ' + withWholeCommands(toSentence(consequence));
+        text += u' ' + toSentence(consequence);
     if (!problem.action.code().isEmpty())
         text += u" Next: "_s + toSentence(problem.action);
     if (problem.riskyCommand)

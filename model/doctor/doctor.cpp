@@ -128,7 +128,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"proxy-retries", To::Writers, Part::Variables, proxyRetries, u"ProxySQL can run a write twice"},
     {u"proxy-cluster", To::AsyncWriters, Part::Variables, proxyCluster, u"a ProxySQL Cluster can bring a replaced master back"},
     {u"proxy-kills", To::AsyncWriters, Part::Variables, proxyKills, u"ProxySQL's KILL can release commits that no replica has"},
-    {u"proxy-drain", To::AsyncWriters, Part::Variables, proxyDrain, u"sessions in a proxy will not drain in a switchover"},
+    {u"proxy-drain", To::AsyncWriters, Part::Variables, proxyDrain, u"sessions in a proxy will keep their connection in a switchover"},
     {u"held-traffic", To::AsyncWriters, Part::Variables, heldTraffic, u"a proxy does not hold traffic during a switchover"},
     {u"failover-brake", To::Writers, Part::Variables, failoverBrake, u"20 or more clusters have no failover brake"},
 });
@@ -232,7 +232,7 @@ std::vector<Subject> subjectsOf(const Overview &all, const ServerConfigs &config
         } else if (config == configs.cend() || config->variables.isEmpty()) {
             addResult(checks, kUnknownRule, key,
                       {QStringLiteral("Its settings have not been read, so no rule was checked."),
-                       config == configs.cend() ? Phrase(command(u"doctor"_s, key))
+                       config == configs.cend() ? Phrase(command(u"doctor -i"_s, key))
                                                 : remedyOf(config->failures.value(Part::Variables)),
                        CheckSeverity::Info});
         } else {

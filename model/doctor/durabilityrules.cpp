@@ -71,7 +71,7 @@ Verdict unfinishedRebuild(const Subject &s)
         return {};
     return Advice{QStringLiteral("Its rebuild has not finished, so it may lack data."),
                   Phrase(u"Do not start its replication, and do not make it writable. To see what to do, run: %1")
-                      .arg(command(u"-c explain"_s, s.instance.key))};
+                      .arg(command(u"explain"_s, s.instance.key))};
 }
 
 Verdict skipReplicaStart(const Subject &s)

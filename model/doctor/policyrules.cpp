@@ -108,7 +108,7 @@ Verdict durability(const Subject &s)
     if (protection.reason == u"not-begun" && lastCommitOf(s.all.cluster, s.server).hasLosslessSettings)
         return Advice{QStringLiteral("No record shows that the durability policy is in effect."), textOnly(start),
                       CheckSeverity::Info};
-    const Phrase otherwise = protection.blocksFailover ? command(u"-c explain"_s, s.instance.key) : start;
+    const Phrase otherwise = protection.blocksFailover ? command(u"explain"_s, s.instance.key) : start;
     return Advice{protectionLines(protection).first().trimmed() + u' ' + protection.ifServerFails,
                   textOnly(protection.remedy.isEmpty() ? otherwise : protection.remedy),
                   protection.blocksFailover         ? CheckSeverity::Critical

@@ -49,7 +49,7 @@ Verdict noCandidate(const Subject &s)
             QStringLiteral("Add a replica with a binlog and without filters, or name a disconnected one with -i."),
             CheckSeverity::Critical};
     return Advice{Phrase(u"Writes stop when this master fails: %1.").arg(reasons.join(u"; ")),
-                  command(u"doctor remedies"_s, s.instance.key), CheckSeverity::Critical};
+                  command(u"doctor remedies -i"_s, s.instance.key), CheckSeverity::Critical};
 }
 
 Verdict serverName(const Subject &s)
@@ -201,7 +201,7 @@ Verdict gtid(const Subject &s)
     const bool isMariaDb = s.instance.version.isMariaDb();
     Remedy remedy = s.changeSource(isMariaDb ? u"USE_GTID=slave_pos"_s : u"AUTO_POSITION=1"_s, true);
     if (!isMariaDb && s.instance.gtidMode != u"ON")
-        remedy.text = command(u"doctor remedies"_s, s.all.master.key);
+        remedy.text = command(u"doctor remedies -i"_s, s.all.master.key);
     if (s.all.policy.pseudoGtid)
         return Advice{QStringLiteral("It relies on Pseudo-GTID, so a failover has to search binlogs to move it."),
                       remedy, CheckSeverity::Info};
@@ -266,7 +266,7 @@ Verdict errant(const Subject &s)
         s.instance.version.isMariaDb()
             ? Phrase(u"Save the data that only this replica has, then rebuild it from its master.")
             : Phrase(u"Rebuild it, or if its data equals the master's, run: %1")
-                  .arg(command(u"-c gtid-errant-inject-empty"_s, s.instance.key)),
+                  .arg(command(u"gtid-errant-inject-empty"_s, s.instance.key)),
         CheckSeverity::Critical};
 }
 

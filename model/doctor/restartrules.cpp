@@ -94,7 +94,7 @@ Verdict noWriter(const Subject &s)
     if (const Status complete = checkHasSentTransactions(s.all.cluster, s.server); !complete.ok())
         return Advice{consequence, Phrase(u"%1.").arg(complete.error().message), CheckSeverity::Critical};
     return Advice{consequence,
-                  Phrase(u"If it is the right master, run: %1").arg(command(u"-c set-writeable"_s, s.instance.key)),
+                  Phrase(u"If it is the right master, run: %1").arg(command(u"set-writeable"_s, s.instance.key)),
                   CheckSeverity::Critical};
 }
 
@@ -115,7 +115,7 @@ Verdict detached(const Subject &s)
         || s.instance.belongsToGroup())
         return {};
     return Advice{QStringLiteral("It is read-only and has neither a source nor replicas, so it gets no writes."),
-                  Phrase(u"If it is an old master, run: %1").arg(command(u"-c rejoin"_s, s.instance.key)),
+                  Phrase(u"If it is an old master, run: %1").arg(command(u"rejoin"_s, s.instance.key)),
                   CheckSeverity::Critical};
 }
 
@@ -123,7 +123,7 @@ Verdict oldMasterAccount(const Subject &s)
 {
     if (!s.isMaster || s.all.candidates.isEmpty())
         return {};
-    const QString init = command(u"init -admin-user root"_s, s.instance.key);
+    const QString init = command(u"init -admin-user root -i"_s, s.instance.key);
     const QString user = userForOldMaster(s);
     if (user.isEmpty())
         return Advice{

@@ -201,7 +201,7 @@ Verdict semiSync(const Subject &s)
     if (master.masterEnabled || s.all.candidates.isEmpty())
         return {};
     Remedy remedy;
-    remedy.text = command(u"doctor remedies"_s, s.all.master.key);
+    remedy.text = command(u"doctor remedies -i"_s, s.all.master.key);
     return Advice{QStringLiteral("Semi-sync is off, so a failover can lose committed writes."), remedy};
 }
 

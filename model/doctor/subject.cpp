@@ -127,7 +127,7 @@ QString command(const QString &words, const InstanceKey &key)
     QString server = key.host.contains(u':') ? u"[%1]:%2"_s.arg(key.host, QString::number(key.port)) : key.toString();
     if (!plain.match(server).hasMatch())
         server = u'\'' + server.replace(u'\'', u"'\\''"_s) + u'\'';
-    return u"baton %1 -i %2"_s.arg(words, server);
+    return u"baton %1 %2"_s.arg(words, server);
 }
 
 } // namespace baton::doctor

@@ -81,7 +81,7 @@ bool isPersistedOnly(const QString &option);
 /// the IO thread has started.
 bool needsMyCnf(const QString &option);
 
-/// `baton WORDS -i SERVER`, for a shell.
+/// `baton WORDS SERVER`, for a shell.
 QString command(const QString &words, const InstanceKey &key);
 
 /// `"KEY": true`

@@ -26,7 +26,8 @@ Status checkIsAvailable(const Server &server)
     if (!server.observation.valid())
         return cannotPlan(u"unreachable", u"%1 does not respond"_s, {name});
     if (server.marks.inMaintenance)
-        return cannotPlan(u"in-maintenance", u"%1 is in maintenance; end that first: end-maintenance -i %1"_s, {name});
+        return cannotPlan(u"in-maintenance", u"%1 is in maintenance; end that first: `baton end-maintenance %1`"_s,
+                          {name});
     return Done{};
 }
 

@@ -22,8 +22,8 @@ struct ClaimRow {
 constexpr std::array kClaimRows{
     ClaimRow{u"baton-restarting", u"%1 is being restarted by %2; try again when that has ended, or abort the job"},
     ClaimRow{u"baton-seeding",
-             u"%1 is being overwritten by %2. If that seed has ended, and no transfer runs there: untag -i %1 -tag "
-             "baton-seeding"},
+             u"%1 is being overwritten by %2. If that seed has ended, and no transfer runs there: "
+             "`baton untag %1 --tag baton-seeding`"},
     ClaimRow{u"baton-repairing-sources", u"%1 is being changed by %2; try again when that has ended"},
     ClaimRow{u"baton-moving-events", u"%1 is being changed by %2; try again when that has ended"},
 };

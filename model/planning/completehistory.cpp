@@ -27,7 +27,7 @@ Status checkHasOwnTransactions(const Server &server, const Instance &source)
         u"needs-rebuild",
         QStringLiteral("%1 lacks transactions that it once wrote and that %2 has (%3). A replica discards events with "
                        "its own server_id, so it would never get them. Restart it with a new server_id, or rebuild "
-                       "it: rebuild -i %1"),
+                       "it: `baton rebuild %1`"),
         {server.key().toString(), source.key.toString(), missing.gtids});
 }
 
@@ -53,8 +53,8 @@ Status checkHasSentTransactions(const Cluster &cluster, const Server &master)
     return cannotPlan(
         u"lost-sent-transactions",
         QStringLiteral("%1 has lost transactions that it had sent to %2 (%3), as after a restore from an older copy. "
-                       "To keep them, stop %1; if no automatic failover follows, run force-master-failover -i %1. "
-                       "To go on without them, run set-writeable -i %1 and rebuild the replicas"),
+                       "To keep them, stop %1; if no automatic failover follows, run `baton force-master-failover %1`. "
+                       "To go on without them, run `baton set-writeable %1` and rebuild the replicas"),
         {master.key().toString(), ahead->key().toString(), most.gtids});
 }
 
@@ -65,9 +65,10 @@ Status checkKeepsGtids(const Server &master)
         return Done{};
     return cannotPlan(
         u"lost-gtids",
-        QStringLiteral("%1 has lost GTIDs that its replicas have (%2), as after RESET MASTER, so they miss what it has "
-                       "written since. To keep that, rebuild all replicas from %1, then run forget -i %1. To accept "
-                       "the loss, stop %1 and run recover -i %1"),
+        QStringLiteral(
+            "%1 has lost GTIDs that its replicas have (%2), as after RESET MASTER, so they miss what it has "
+            "written since. To keep that, rebuild all replicas from %1, then run `baton forget %1`. To accept "
+            "the loss, stop %1 and run `baton recover %1`"),
         {master.key().toString(), lost});
 }
 

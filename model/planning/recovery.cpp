@@ -18,7 +18,7 @@ QString hangingCommits(const InstanceKey &successor, int wanted, int given)
         + QStringLiteral(
               "more semi-sync replicas (needed: %1, connected: %2). Start a replica. Without a durability policy, you can also "
               "let another one acknowledge "
-              "(enable-semi-sync-replica -i REPLICA), or let no commit wait (disable-semi-sync-master -i %3)")
+              "(`baton enable-semi-sync-replica REPLICA`), or let no commit wait (`baton disable-semi-sync-master %3`)")
               .arg(QString::number(wanted), QString::number(given), successor.toString());
 }
 

@@ -22,7 +22,7 @@ static Error secondMaster(const InstanceKey &master)
     return cannotPlan(
         u"other-master",
         QStringLiteral(
-            "%1 is a writable master, and a second one would mean split brain. Move the other servers below it, or make it read-only first: set-read-only -i %1"),
+            "%1 is a writable master, and a second one would mean split brain. Move the other servers below it, or make it read-only first: `baton set-read-only %1`"),
         {master.toString()});
 }
 
@@ -89,7 +89,7 @@ Status checkNotAnotherMaster(const InstanceKey &target, const Peer &peer, const 
     return cannotPlan(
         u"may-be-promoted",
         QStringLiteral(
-            "%1 may have been promoted and is not reachable. Make sure that it is down or read-only, then: set-writeable -i %2"),
+            "%1 may have been promoted and is not reachable. Make sure that it is down or read-only, then: `baton set-writeable %2`"),
         {peer.key.toString(), target.toString()});
 }
 
@@ -103,7 +103,8 @@ Status checkMayActOn(const Cluster &cluster, const Server &server)
             return secondMaster(key);
         return cannotPlan(
             u"may-be-promoted",
-            QStringLiteral("somebody may have promoted %1 in place of %2. To make it the master: set-writeable -i %1"),
+            QStringLiteral(
+                "somebody may have promoted %1 in place of %2. To make it the master: `baton set-writeable %1`"),
             {key.toString(), current.master.toString()});
     }
     const InstanceKey stranger = current.isSettled() ? server.key() : current.master;
@@ -136,7 +137,7 @@ Status checkMajority(const Cluster &cluster, const Server &master)
     return cannotPlan(
         u"no-majority",
         QStringLiteral("%1 has restarted, and somebody may have promoted another server meanwhile. Baton waits for %2. "
-                       "If no other server is the master: set-writeable -i %1"),
+                       "If no other server is the master: `baton set-writeable %1`"),
         {master.key().toString(), serverNames(missing)});
 }
 
@@ -153,7 +154,7 @@ Status checkDetachedHaveNoMore(const Cluster &cluster, const Server &master, con
             return cannotPlan(
                 u"detached-has-more",
                 QStringLiteral("%1 has left the cluster with transactions that %2 lacks. To make it the master: "
-                               "set-writeable -i %1; to give them up: forget -i %1"),
+                               "`baton set-writeable %1`; to give them up: `baton forget %1`"),
                 {server->key().toString(), holders.first()->key().toString()});
     }
     return Done{};
@@ -165,8 +166,9 @@ Status checkHasNoSuccessor(const InstanceKey &master, const InstanceKey &replace
         return Done{};
     return cannotPlan(
         u"replaced-by",
-        QStringLiteral("%2 took over from %1; let it replicate from that one: rejoin -i %1 -d %2; or, if %2 is gone "
-                       "for good and %1 is the master again: forget -i %2"),
+        QStringLiteral(
+            "%2 took over from %1; let it replicate from that one: `baton rejoin %1 --to %2`; or, if %2 is gone "
+            "for good and %1 is the master again: `baton forget %2`"),
         {master.toString(), replacedBy.toString()});
 }
 
@@ -222,7 +224,7 @@ Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, c
             return cannotPlan(
                 u"writable-replica",
                 QStringLiteral(
-                    "%1 is a writable replica, and somebody may have promoted it. If not, make it read-only: set-read-only -i %1"),
+                    "%1 is a writable replica, and somebody may have promoted it. If not, make it read-only: `baton set-read-only %1`"),
                 {replica->key().toString()});
     }
     return Done{};
@@ -235,7 +237,7 @@ Status checkVerified(const Server &master)
     return cannotPlan(
         u"unverified",
         QStringLiteral(
-            "%1 was replaced, lost or fenced when the restored backup was made. Make it a replica of the master; or, if it is the master: set-writeable -i %1"),
+            "%1 was replaced, lost or fenced when the restored backup was made. Make it a replica of the master; or, if it is the master: `baton set-writeable %1`"),
         {master.key().toString()});
 }
 

@@ -38,7 +38,7 @@ Phrase remedyForDoubt(QStringView reason, const Instance &master)
     if (reason != u"restored")
         return {};
     return (master.readOnly
-                ? Phrase(u"Make sure that no other server was promoted, then run set-writeable -i %1.")
+                ? Phrase(u"Make sure that no other server was promoted, then run `baton set-writeable %1`.")
                 : Phrase(
                     u"Make sure that no other server was promoted, then start a semi-sync replica, or switch semi-sync off on %1."))
         .arg(master.key.toString());

@@ -92,7 +92,7 @@ std::optional<GateVerdict> lastFailure(const Server &master, const QList<Recover
         return std::nullopt;
     const QString why = newest->errors.isEmpty() ? QStringLiteral("no reason is recorded") : newest->errors.join(u"; ");
     return nobodyCan(Phrase(u"the last attempt failed at %1 UTC: %2").arg(toSqlText(newest->end), why),
-                     Phrase(u"fix that; recover -i %1 tries again at once").arg(master.key().toString()));
+                     Phrase(u"fix that; `baton recover %1` tries again at once").arg(master.key().toString()));
 }
 
 void noteOutage(Readiness &readiness, const Cluster &cluster, const Server &master, const QList<Recovery> &attempts)
@@ -174,7 +174,7 @@ QString noWriterText(const Readiness &readiness)
                 ? QStringLiteral(
                     " No server is writable now: %1 is read-only, and has lost transactions that a replica "
                     "has; baton doctor -i %1 says how to keep them.")
-                : QStringLiteral(" No server is writable now: %1 is read-only; set-writeable -i %1 ends that."))
+                : QStringLiteral(" No server is writable now: %1 is read-only; `baton set-writeable %1` ends that."))
         .arg(readiness.master.toString());
 }
 

@@ -124,7 +124,7 @@ Problems problemsOfReplicas(const QList<ServerPtr> &replicas, const Policy &poli
             problems << warning(
                 u"filters", key,
                 Phrase(u"%1 has replication filters: if they drop the Pseudo-GTID entries, a replica may be lost "
-                       u"(check with last-pseudo-gtid -i %1)")
+                       u"(check with `baton last-pseudo-gtid %1`)")
                     .arg(key.toString()));
     }
     return problems;

@@ -158,9 +158,9 @@ Error notDiscovered(const FleetSnapshot &fleet, const InstanceKey &key)
     const QString name = key.toString();
     const QString similar = nearestWord(name, namesIn(fleet));
     if (similar.isEmpty())
-        return {ErrorCode::NotFound, Phrase(u"%1 is not known; discover it first: discover -i %1").arg(name)};
+        return {ErrorCode::NotFound, Phrase(u"%1 is not known; discover it first: `baton discover %1`").arg(name)};
     return {ErrorCode::NotFound,
-            Phrase(u"%1 is not known; did you mean %2? If it is new, discover it first: discover -i %1")
+            Phrase(u"%1 is not known; did you mean %2? If it is new, discover it first: `baton discover %1`")
                 .arg(name, similar)};
 }
 

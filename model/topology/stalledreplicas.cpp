@@ -136,7 +136,7 @@ Phrase describeStall(const Instance &replica)
             .arg(name, source);
     case Stall::OtherServer:
         return Phrase(u"%1 receives nothing from %2, because it is still connected to another server of that name. Run "
-                      "restart-replica -i %1.")
+                      "`baton restart-replica %1`.")
             .arg(name, source);
     case Stall::SameServerId:
         return Phrase(u"%1 has discarded the transactions of a master with the same server_id (%2). Give it another "
@@ -149,12 +149,12 @@ Phrase describeStall(const Instance &replica)
     case Stall::SourceReset:
         return Phrase(
                    u"%1 misses what %2 writes, because %2 has lost GTIDs and uses them again, as after RESET MASTER. "
-                   "If %2 has lost rows too, its replicas have the only copies. If not, rebuild all of them, then run forget -i %2.")
+                   "If %2 has lost rows too, its replicas have the only copies. If not, rebuild all of them, then run `baton forget %2`.")
             .arg(name, source);
     case Stall::Unknown:
         return Phrase(
                    u"%1 receives nothing while %2 writes, although its IO thread runs. Check its disk and the network "
-                   "between them, then run restart-replica -i %1.")
+                   "between them, then run `baton restart-replica %1`.")
             .arg(name, source);
     }
     return {};

@@ -212,7 +212,7 @@ FocusScope {
             current.tookMs === null ? "" : qsTr("Duration: %1").arg(Format.milliseconds(current.tookMs)),
             current.lostReplicas.length === 0 ? "" : qsTr("Lost replicas: %1").arg(current.lostReplicas.join(", ")),
             current.errors.filter(error => error !== "").map(error => Phrases.said(error)).join("\n"),
-            current.acknowledgedBy === "" ? "" : qsTr("Acknowledged by %1").arg(current.acknowledgedBy)
+            current.acknowledgedBy === "" ? "" : qsTr("Handled by %1").arg(current.acknowledgedBy)
         ].filter(fact => fact !== "")
     }
     function resultOf(step) {

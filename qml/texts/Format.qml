@@ -64,7 +64,7 @@ QtObject {
 
     /// Names the known servers as their cards do. Commands keep `host:port`.
     function titled(text) {
-        return text.replace(/`[^`]*`|\s-[id] \S+|[\w.-]+:\d+/g, found => /^[`\s]/.test(found) ? found : Session.titleOf(found))
+        return text.replace(/`[^`]*`|\s(-[id]|baton [a-z-]+) \S+|[\w.-]+:\d+/g, found => /^[`\s]/.test(found) ? found : Session.titleOf(found))
     }
     /// A GTID set with a line for each source. A UUID fills the inspector's width, so its intervals stand below it.
     function gtids(set) { return set.replace(/,\s*/g, ",\n").replace(/([0-9a-f]{12}):/gi, "$1:\n  ") }

@@ -170,7 +170,7 @@ QtObject {
     /// The StepProgress of a step's `state` in the API.
     function progressOf(word) { return StepProgress[word.charAt(0).toUpperCase() + word.slice(1)] ?? StepProgress.Unknown }
     /// A failover tries to make the old master read-only in case it is still up. Not reaching it is the usual result.
-    function expectedFailure() { return qsTr("unreachable, as expected") }
+    function expectedFailure() { return qsTr("not possible on the failed master") }
     function progressIcon(value) {
         switch (value) {
         case StepProgress.Started: return "recovery"

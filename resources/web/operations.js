@@ -29,7 +29,7 @@ const toThisServer = endpoint => ({ cluster, target }) => path(endpoint, cluster
 
 /** @param {string} scope @returns {Operation} */
 const acknowledging = scope => ({
-  title: t('Acknowledge'),
+  title: t('Mark as handled'),
   lifts: 'ack-cluster-recoveries',
   note: t('If this recovery blocks the next automatic failover, that block ends.'),
   fields: [{ name: 'comment', label: t('Comment') }],

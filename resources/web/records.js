@@ -38,7 +38,7 @@ function recoveryCard(context, recovery, cluster = recovery.AnalysisEntry.Cluste
     note(timeText(recovery.RecoveryStartTimestamp)),
     recovery.LostReplicas.length > 0 && h('p', t('Lost replicas: %1', recovery.LostReplicas.map(address).join(', '))),
     h('div', [...recovery.AllErrors ?? [], ...hooks.map(step => step.outcome)].map(error => error && h('code', serviceText(error)))),
-    recovery.Acknowledged ? note(t('Acknowledged by %1: %2', recovery.AcknowledgedBy, recovery.AcknowledgedComment))
+    recovery.Acknowledged ? note(t('Handled by %1: %2', recovery.AcknowledgedBy, recovery.AcknowledgedComment))
       : recovery.RecoveryEndTimestamp && actionButton(context, { kind: 'acknowledge', subject: title, target: [recovery.UID], cluster }),
   ]);
 }
@@ -55,7 +55,7 @@ const detectionCard = detection => h('div.card', [
 export function unacknowledged(context, isWanted, cluster) {
   /** @type {Resource<Recovery[]>} */
   const recoveries = context.read('audit-recovery?unacknowledged=true');
-  const title = t('Unacknowledged recoveries');
+  const title = t('Unhandled recoveries');
   if (!recoveries.value) return recoveries.error && section(title, pending(recoveries));
   const wanted = recoveries.value.filter(isWanted);
   return wanted.length > 0 && section(title, list(context, wanted.slice(0, UNACKNOWLEDGED_SHOWN), one => recoveryCard(context, one, cluster)),
@@ -135,7 +135,7 @@ export function auditView(context) {
   const titles = [t('Time'), t('Operation'), t('Host'), t('Details'), t('User'), t('Result')];
   return [
     heading,
-    !audit.value.hasMarks && notice('info', t('Set AuditToBackendDB to list downtimes, tags and acknowledgements too.')),
+    !audit.value.hasMarks && notice('info', t('Set AuditToBackendDB to list downtimes, tags and handled recoveries too.')),
     rest.length ? table('audit', titles, rest.slice(0, AUDIT_PAGE_SIZE).map(auditRow)) : note(t('Nothing found.')),
     !hasMore && !audit.value.isWhole && note(t('Older entries are not shown.')),
     pager(start, page, hasMore, filterQuery(words)),

@@ -34,7 +34,7 @@ const QList<ClientFlag> &clientFlags()
         {"a alias", &A::alias, "cluster name or alias"},
         {"pattern", &A::pattern, "of the replicas of -i only those whose host:port it matches; the text of `search`"},
         {"o owner", &A::owner, "who does it; the system's user when not given"},
-        {"r reason", &A::reason, "why; the comment of an acknowledgement"},
+        {"r reason", &A::reason, "the reason for the operation"},
         {"u duration", &A::duration, "of downtime, 10m when not given"},
         {"R promotion-rule", &A::promotionRule, "prefer, neutral, prefer_not or must_not"},
         {"P path", &A::path, "of the command `api`"},

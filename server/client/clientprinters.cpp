@@ -206,7 +206,8 @@ Result<QStringList> status(const QJsonValue &payload, const ClientArguments &arg
     const QRegularExpressionMatch found = line.match(payload.toString());
     if (found.hasMatch())
         return QStringList(found.captured(1));
-    return Error{ErrorCode::NotFound, u"%1 has another name in its cluster, which topology -i %1 shows"_s.arg(name)};
+    return Error{ErrorCode::NotFound,
+                 u"%1 has another name in its cluster, which `baton topology %1` shows"_s.arg(name)};
 }
 
 Result<QStringList> masterKey(const QJsonValue &payload, const ClientArguments &)

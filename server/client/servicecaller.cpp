@@ -142,7 +142,7 @@ Result<QJsonValue> ServiceCaller::followJob(const QString &endpoint, QJsonValue 
         if (!answer || !(*answer)[u"line"].isString()) {
             if (++errors == kMostErrors)
                 return Error{ErrorCode::Conflict,
-                             u"the progress cannot be read, but the job goes on; see: job -job %1"_s.arg(id)};
+                             u"the progress cannot be read, but the job goes on; see: `baton job %1`"_s.arg(id)};
             continue;
         }
         errors = 0;
@@ -153,8 +153,9 @@ Result<QJsonValue> ServiceCaller::followJob(const QString &endpoint, QJsonValue 
     for (const QJsonValue undone : std::as_const(job)[u"leftUndone"].toArray())
         m_warn(undone.toString());
     if (state == u"paused")
-        return Error{ErrorCode::Conflict,
-                     u"job %1 is paused; go on with resume-job -job %1, or end it with abort-job"_s.arg(id)};
+        return Error{
+            ErrorCode::Conflict,
+            u"job %1 is paused; go on with `baton resume-job %1`, or end it with `baton abort-job %1`"_s.arg(id)};
     return state == u"done" || state == u"scheduled" ? Result(job)
                                                      : Error{ErrorCode::Conflict, u"job %1 was %2"_s.arg(id, state)};
 }

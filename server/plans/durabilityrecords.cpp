@@ -117,7 +117,7 @@ Result<bool> DurabilityRecords::prepare(const Plan &plan, const Step &step, cons
                 continue;
             if (endsRebuild && step.other == master && record->successor.isValid())
                 return Error{ErrorCode::Refused,
-                             u"%1 has been replaced by %2; run: rejoin -i %3 -d %2"_s.arg(
+                             u"%1 has been replaced by %2; run: `baton rejoin %3 --to %2`"_s.arg(
                                  master.toString(), record->successor.toString(), step.target.toString())};
             BATON_TRY(after, recordBeforeStep(*record, master, plan, step, target));
             needs = needs || (master == step.target && requiresSemiSync(after));

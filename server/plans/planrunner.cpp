@@ -579,7 +579,7 @@ void PlanRunner::forgetAgain(const StepRecord &failed)
     m_done.append(again.record);
     if (!again.status.ok())
         m_result.errors.append(
-            QStringLiteral("%1 still has a master: %2. Baton ends that when it can, as does reset-replica -i %1")
+            QStringLiteral("%1 still has a master: %2. Baton ends that when it can, as does `baton reset-replica %1`")
                 .arg(failed.step.target.toString(), again.record.outcome));
 }
 

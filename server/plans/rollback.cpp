@@ -51,7 +51,7 @@ static QString describeFailedUndo(const Plan &plan, const Step &step, const Step
         return text;
     const QString repair = plan.successor.isValid() ? QStringLiteral("Baton reaches it again, or ") : QString();
     return text
-        + QStringLiteral(". It is read-only until %1somebody makes it writable: set-writeable -i %2")
+        + QStringLiteral(". It is read-only until %1somebody makes it writable: `baton set-writeable %2`")
               .arg(repair, server);
 }
 

@@ -85,13 +85,14 @@ QString jobEventText(const QJsonObject &data)
     const QString id = QString::number(data[u"job"].toInteger()), state = data[u"state"].toString();
     const QString what = data[u"kind"] == u"switchover"_s ? u"scheduled switchover"_s : u"rolling restart"_s;
     if (state == u"done" && !data[u"reason"].toString().isEmpty())
-        return u"The %1 (job %2) is partly done: %3. For details, run: job -job %2"_s.arg(
+        return u"The %1 (job %2) is partly done: %3. For details, run: baton job %2"_s.arg(
             what, id, excerptOf(data[u"reason"].toString()));
     if (state == u"done")
         return u"The %1 (job %2) is done. No action is needed."_s.arg(what, id);
-    return u"The %1 (job %2) was %3: %4. %5 -job %2"_s.arg(what, id, state, excerptOf(data[u"reason"].toString()),
-                                                           state == u"paused" ? u"Fix the cause, then run: resume-job"_s
-                                                                              : u"To see what was done, run: job"_s);
+    return u"The %1 (job %2) was %3: %4. %5 %2"_s.arg(what, id, state, excerptOf(data[u"reason"].toString()),
+                                                      state == u"paused"
+                                                          ? u"Fix the cause, then run: baton resume-job"_s
+                                                          : u"To see what was done, run: baton job"_s);
 }
 
 } // namespace
@@ -105,9 +106,9 @@ QString recoveryEndText(const QJsonObject &data)
     if (successor.isEmpty() || successor == server)
         return u"Recovered from %1 on %2.%3 Look for the cause on that server."_s.arg(code, server, trouble);
     if (code.contains(u"Intermediate") || code.contains(u"GroupMember"))
-        return u"%1 on %2: its replicas were repointed to %3.%4 Repair %2, and acknowledge the recovery."_s.arg(
+        return u"%1 on %2: its replicas were repointed to %3.%4 Repair %2, and mark the recovery as handled."_s.arg(
             code, server, successor, trouble);
-    return u"Failover from %1 to %2 (%3).%4%5 Repair the old master, and acknowledge the recovery."_s.arg(
+    return u"Failover from %1 to %2 (%3).%4%5 Repair the old master, and mark the recovery as handled."_s.arg(
         server, successor, code, lossText(data), trouble);
 }
 
@@ -133,7 +134,8 @@ QString eventText(const QString &type, const QJsonObject &data)
         return lostReplicaText(data);
     const QString reason = excerptOf(data[u"reason"].toString());
     const QHash<QString, QString> texts{
-        {u"failure.detected"_s, u"Detected %1 on %2. If no recovery follows, run: explain -i %2"_s.arg(code, server)},
+        {u"failure.detected"_s,
+         u"Detected %1 on %2. If no recovery follows, run: baton explain %2"_s.arg(code, server)},
         {u"recovery.begun"_s, u"A recovery from %1 on %2 has begun. Wait for its result."_s.arg(code, server)},
         {u"switch.begun"_s, u"A switchover from %1 has begun. Wait for its result."_s.arg(server)},
         {u"downtime.begun"_s,

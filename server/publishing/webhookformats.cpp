@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/publishing/webhookformats.h"
 
-#include "model/api/wholecommands.h"
 #include "model/assessment/alertrules.h"
 #include "server/publishing/eventtext.h"
 
@@ -58,7 +57,7 @@ Message messageOf(const QJsonObject &event, const QString &pageUrl)
     const QJsonObject data = event[u"data"].toObject();
     const QString subject = data.contains(u"cluster") ? u"cluster "_s + data[u"cluster"].toString()
                                                       : u"node "_s + event[u"node"].toString();
-    QString line = u"Baton, %1: %2"_s.arg(subject, withWholeCommands(eventText(event[u"type"].toString(), data)));
+    QString line = u"Baton, %1: %2"_s.arg(subject, eventText(event[u"type"].toString(), data));
     QString ending = u" Run: "_s + data[u"command"].toString();
     if (!line.endsWith(ending) || ending.toUtf8().size() > kMostLineBytes / 4)
         ending.clear();

@@ -386,9 +386,10 @@ void Recoverer::reopen(const InstanceKey &key) const
     if (done.ok())
         return logWarning(
             QStringLiteral("%1 accepts writes again: no other server has taken over from it").arg(key.toString()));
-    logError(QStringLiteral(
-                 "%1 stays read-only after its failover was rolled back: %2. If it is the master: set-writeable -i %1")
-                 .arg(key.toString(), done.error().message));
+    logError(
+        QStringLiteral(
+            "%1 stays read-only after its failover was rolled back: %2. If it is the master: `baton set-writeable %1`")
+            .arg(key.toString(), done.error().message));
     PendingRepair repair{.since = m_parts.clock.wall(), .master = key, .isWritable = true};
     for (const Peer &peer : std::as_const(peers))
         repair.mustRespond << peer.key;

@@ -256,7 +256,7 @@ QString PlannedSwitch::ownOfMaster()
         std::this_thread::sleep_for(50ms);
     }
     return QStringLiteral("%1 has %2 that %3 lacks: %4. Somebody wrote there who may ignore read_only. "
-                          "Rebuild it when these writes are no longer needed: rebuild -i %1")
+                          "Rebuild it when these writes are no longer needed: `baton rebuild %1`")
         .arg(m_master.toString(), transactionsText(own->count), m_successor.toString(), own->gtids);
 }
 

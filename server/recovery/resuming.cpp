@@ -236,7 +236,7 @@ std::optional<PlanState> endWithoutSteps(const UnfinishedPlan &left)
         logWarning(
             QStringLiteral(
                 "A former process left \"%1\" unfinished. The copy may still be running; wait for its end. Then rebuild "
-                "%2 again, or see what else you can do: explain -i %2")
+                "%2 again, or see what else you can do: `baton explain %2`")
                 .arg(left.plan.summary, left.plan.order.server.toString()));
         return PlanState::Failed;
     }

@@ -232,7 +232,7 @@ Status ChangeDelegate::rebuild(const Step &step, const InstanceKey &successor, c
     if (done.ok() && isReplacedBetween(fleet->find(successor), m_parts.fleet()->find(successor)))
         done = Error{
             ErrorCode::Conflict,
-            u"the hooks have succeeded, but %1 was replaced meanwhile. Unless RejoinOldMaster does it: rejoin -i %2"_s
+            u"the hooks have succeeded, but %1 was replaced meanwhile. Unless RejoinOldMaster does it: `baton rejoin %2`"_s
                 .arg(successor.toString(), step.target.toString())};
     m_parts.claims.noteRebuildHooks(m_uid, done.ok() ? std::optional(true) : std::nullopt);
     return done;

@@ -242,7 +242,8 @@ Result<Plan> TopologyChanges::preview(const ChangeOrder &order)
     for (const InstanceKey &key : changedBy(plan)) {
         const ServerPtr server = fleet->find(key);
         if (server && server->marks.inMaintenance)
-            plan.warn(u"in-maintenance", QStringLiteral("%1 is in maintenance; end that first: end-maintenance -i %1"),
+            plan.warn(u"in-maintenance",
+                      QStringLiteral("%1 is in maintenance; end that first: `baton end-maintenance %1`"),
                       {key.toString()});
     }
     if (const Status free = m_parts.serverClaims.check(plan); !free.ok() && free.error().code == ErrorCode::Conflict)

@@ -170,10 +170,10 @@ Result<Job> JobBook::submit(const JobOrder &order, const QString &confirmed)
     if (rules()->policy.noop)
         return cannotPlan(u"shadow-mode", u"Baton runs with --noop and changes nothing"_s);
     if (const qint64 other = otherActiveJob(jobs, {0, order, {}}); other != 0 && order.at == Wall{})
-        return busyWith(jobs, other, u"job %1 is active in this cluster; wait for it, or run: abort-job -job %1"_s);
+        return busyWith(jobs, other, u"job %1 is active in this cluster; wait for it, or run: `baton abort-job %1`"_s);
     BATON_TRY(job, Result<Job>(previewed));
     if (const qint64 other = otherActiveJob(jobs, job); other != 0 && order.at == Wall{})
-        return busyWith(jobs, other, u"job %1 is active on these servers; wait for it, or run: abort-job -job %1"_s);
+        return busyWith(jobs, other, u"job %1 is active on these servers; wait for it, or run: `baton abort-job %1`"_s);
     if (!confirmed.isEmpty() && confirmed != job.plan.hash())
         return cannotPlan(u"plan-changed", u"the plan is no longer the confirmed one; see it again with -dry-run"_s);
     if (confirmed.isEmpty() && job.plan.lacksCandidate)

@@ -147,7 +147,7 @@ Result<FailoverBrake> Marking::releaseFailoverBrake(const QString &by, const QSt
             rows << PauseTable::releaseRow(brake, cluster->name);
         else
             return Error{ErrorCode::NotFound,
-                         u"No cluster is called \"%1\", so nothing was released. Give -alias one or more clusters, "
+                         u"No cluster is called \"%1\", so nothing was released. Give one or more clusters, "
                          "separated by commas, or '*' for all"_s.arg(hint.trimmed())};
     }
     if (!brake.isEngaged())

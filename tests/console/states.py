@@ -98,7 +98,7 @@ class States(Photographed):
         self.screenshots("pause")
 
         self.choose("n1", "drain")
-        self.see("worstConsequence", "Writes will stop")
+        self.see("worstConsequence", "Writes will be interrupted")
         self.screenshots("drain-preview")
         self.start_change()
         self.see("drainResult", "Blocked: not safe to switch off")
@@ -154,7 +154,7 @@ class States(Photographed):
         self.see("advice:ack-cluster-recoveries", "Unblock the failover")
         self.screenshots("anti-flapping")
         self.press("advice:ack-cluster-recoveries")
-        self.see("dialogTitle", "Acknowledge the recoveries of shop")
+        self.see("dialogTitle", "Mark the recoveries of shop as handled")
         self.console.tell("type acknowledgeReason checked")
         self.screenshots("unblock")
         self.press("acknowledgeSure")

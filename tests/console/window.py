@@ -163,7 +163,7 @@ class Window(OnScreen):
         self.appears("loss")
         self.assertEqual(console.seen["watched"]["loss"], "Transactions lost: unknown")
         console.tell("watch stepTime:")
-        console.wait(lambda seen: seen["watched"]["stepTime:fence"].startswith("unreachable, as expected")
+        console.wait(lambda seen: seen["watched"]["stepTime:fence"].startswith("not possible on the failed master")
                      and seen["watched"]["stepTime:set-writeable"].startswith("done"), 10, "the result of each step")
         console.shot("forced")
         self.settled()

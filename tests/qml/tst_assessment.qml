@@ -67,7 +67,7 @@ Item {
             }
             function test_adviceToAcknowledgeOpensItsDialog_data() {
                 return [{ tag: "cluster", server: "", code: "recovery-blocked", button: "Unblock the failover…", path: "cluster/alias/shop-main" },
-                        { tag: "instance", server: replica, code: "hook-failed", button: "Acknowledge…", path: "instance/db-07.shop.example/3306" }]
+                        { tag: "instance", server: replica, code: "hook-failed", button: "Mark as handled…", path: "instance/db-07.shop.example/3306" }]
             }
             function test_adviceToAcknowledgeOpensItsDialog(row) {
                 serve(master)

@@ -63,7 +63,7 @@ Item {
                 Bench.playOn(20000)
                 const risky = { name: "ack-cluster-recoveries", server: "", options: {}, line: "ack" }
                 assess(replica, [problem("failed", replica, "It is blocked.", { riskyCommand: risky, price: { text: "It can lose rows." } })])
-                waitUntil(() => find("acknowledgeTakeover")?.enabled && textOf("acknowledgeTakeover") === "Acknowledge…")
+                waitUntil(() => find("acknowledgeTakeover")?.enabled && textOf("acknowledgeTakeover") === "Mark as handled…")
                 click("acknowledgeTakeover")
                 compare(Navigation.dialog, "acknowledge")
                 shows("blockerPrice", "It can lose rows.")

@@ -154,7 +154,7 @@ Item {
                 waitUntil(() => find("acknowledge:" + shop) !== null)
                 click("acknowledge:" + shop)
                 waitUntil(() => win.activeFocusItem.objectName === "acknowledgeReasonField")
-                compare(find("dialogTitle").text, "Acknowledge the recovery of " + shop)
+                compare(find("dialogTitle").text, "Mark the recovery of " + shop + " as handled")
                 keyClick(Qt.Key_Return)
                 compare(Bench.asked(), [])
                 find("acknowledgeReason").text = "disk replaced"

@@ -84,7 +84,7 @@ Item {
                 Bench.tell("plan-begun", { uid: "u", plan: plan })
                 Bench.tell("recovery-step", { step: Object.assign(stepOf(1, "fence", "failed", "Can't connect to server"), { unreachable: true }) })
                 Bench.tell("recovery-step", { step: stepOf(2, "drain", "failed", "Can't connect to server") })
-                shows("planStep:1", "Can't connect to server\nunreachable, as expected")
+                shows("planStep:1", "Can't connect to server\nnot possible on the failed master")
                 compare(find("planStep:1").ink, Theme.color.muted)
                 compare(find("planStep:2").ink, Theme.color.critical)
             }

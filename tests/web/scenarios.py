@@ -71,7 +71,7 @@ class InBrowser(stage.Scenario):
         self.page.see("main button", "Begin downtime")
 
     def acknowledge(self):
-        self.page.press("Acknowledge")
+        self.page.press("Mark as handled")
         self.submit(HTML)
         self.assertEqual(self.baton.recoveries()[0]["AcknowledgedComment"], HTML)
 
@@ -133,7 +133,7 @@ class Page(InBrowser):
         self.baton.api("enable-global-recoveries")
         recovery = self.baton.wait_recovered("n1")
         page.see(".tree > ul > li > .card", self.settled().address, "Master", "writable")
-        page.see("button", "Acknowledge")
+        page.see("button", "Mark as handled")
         page.see(".tree", "takes over")
         page.emulate(1200, "light")
         page.screenshot("recovered")
@@ -143,7 +143,7 @@ class Page(InBrowser):
         self.assertEqual(page.texts(".step .critical"), [])
         page.screenshot("recovery")
         self.acknowledge()
-        page.see("main", "Acknowledged by", HTML)
+        page.see("main", "Handled by", HTML)
         self.follow_links(old, recovery)
 
     def test_a_hook_that_fails_after_the_promotion(self):

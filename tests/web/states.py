@@ -38,7 +38,7 @@ class States(overview.OnLaptop, situations.Shop):
         page.see(".figures", "Protected", "No automatic failover")
         self.screenshots("pause")
         self.choose("n1", "Drain")
-        page.see("dialog", "Writes will stop", "Failover is paused", "Switch over")
+        page.see("dialog", "Writes will be interrupted", "Failover is paused", "Switch over")
         self.screenshots("drain-preview")
         page.type("kernel", Keys.TAB, "ann", Keys.TAB, self.name("n1"), Keys.ENTER)
         page.see("dialog .result", "blocked, not safe")

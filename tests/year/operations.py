@@ -388,8 +388,8 @@ def _attach(cluster: Cluster, node: Node) -> None:
             follow_advice(cluster)
         if "name the new master" in refusal:
             destination = ["-d", cluster.master().address]
-        return code == 0 or "rebuild -i" in refusal or belongs()
-    if within(rejoined, BY_ITSELF) and "rebuild -i" in refusal and not within(belongs, 1):
+        return code == 0 or "baton rebuild" in refusal or belongs()
+    if within(rejoined, BY_ITSELF) and "baton rebuild" in refusal and not within(belongs, 1):
         _rebuild(cluster, node, *destination)
     cluster.changed = None  # undo would roll this rejoin back
 

@@ -282,7 +282,8 @@ Status replaceMaster(const Change &change)
     BATON_TRY(master, masterInOffice(change.fleet, change.server->key()));
     // A command that is typed twice must not replace the new master as well.
     if (master->key() != change.server->key() && !change.destination.isValid())
-        return cannotPlan(u"not-master", QStringLiteral("%1 is not the master of its cluster; to replace %2: %3 -i %2"),
+        return cannotPlan(u"not-master",
+                          QStringLiteral("%1 is not the master of its cluster; to replace %2: `baton %3 %2`"),
                           {change.name(), master->key().toString(), change.order.command});
     return answersNow(*master).ok() ? switchMaster(change) : replaceDead(change, master->key());
 }
@@ -449,7 +450,7 @@ Status goesThere(const Plan &plan, const InstanceKey &named)
     if (place == named)
         return Done{};
     return cannotPlan(
-        u"other-destination", QStringLiteral("%1 goes to %2, not to %3; for that: %4 -i %5 -d %3"),
+        u"other-destination", QStringLiteral("%1 goes to %2, not to %3; for that: `baton %4 %5 --to %3`"),
         {plan.order.command, place.toString(), named.toString(),
          plan.order.command.endsWith(u"-replicas") ? QStringLiteral("relocate-replicas") : QStringLiteral("relocate"),
          plan.order.server.toString()});
@@ -474,7 +475,7 @@ Result<Plan> planChange(const FleetSnapshot &known, const ChangeOrder &order, co
         return Error{ErrorCode::InvalidArgument, Phrase(u"%1 changes no topology").arg(order.command)};
     if (command->destination == Destination::Needed && !order.destination.isValid())
         return Error{ErrorCode::InvalidArgument,
-                     Phrase(u"%1 needs a destination (-d): the new master").arg(order.command)};
+                     Phrase(u"%1 needs a destination (--to, or -d): the new master").arg(order.command)};
     const FleetSnapshot fleet = seenFor(known, order, command->scope);
     Plan plan = begunFor(fleet, order);
     ChangeWriter writer(fleet, policy, plan);
@@ -511,7 +512,7 @@ Result<Plan> planUndo(const FleetSnapshot &known, const Plan &done, const Change
         return cannotPlan(
             u"undo-rejoin",
             QStringLiteral(
-                "the last change of %1 was its rejoin, and without that it would get no writes. To take it out of the cluster: reset-replica -i %1"),
+                "the last change of %1 was its rejoin, and without that it would get no writes. To take it out of the cluster: `baton reset-replica %1`"),
             {done.order.server.toString()});
     const ServerPtr place = done.moves.isEmpty() ? nullptr : known.find(done.moves.last().to);
     const FleetSnapshot fleet = place ? seenFrom(known, place->clusterName) : known;

@@ -47,7 +47,7 @@ QList<ServerPtr> fenceOldMasters(const Change &change, const Cluster &cluster)
     for (const InstanceKey &key : std::as_const(others))
         change.writer.plan().warn(
             u"not-fenced-writer",
-            QStringLiteral("%1 has left the cluster, and may still accept writes: set-read-only -i %1"),
+            QStringLiteral("%1 has left the cluster, and may still accept writes: `baton set-read-only %1`"),
             {key.toString()});
     return fenced;
 }
@@ -56,7 +56,7 @@ QList<ServerPtr> fenceOldMasters(const Change &change, const Cluster &cluster)
 
 Phrase whyFenced(const InstanceKey &master)
 {
-    return Phrase(u"the cluster is fenced, so no server may accept writes there; end that first: unfence -i %1")
+    return Phrase(u"the cluster is fenced, so no server may accept writes there; end that first: `baton unfence %1`")
         .arg(master.toString());
 }
 
@@ -97,7 +97,7 @@ Status fenceCluster(const Change &change)
     writers << fenceOldMasters(change, cluster);
     change.writer.plan().outage = kUntilEnded;
     change.writer.plan().warn(u"fence-stops-writes",
-                              QStringLiteral("nobody can write until somebody allows it again: unfence -i %1"),
+                              QStringLiteral("nobody can write until somebody allows it again: `baton unfence %1`"),
                               {writers.first()->key().toString()});
     change.writer.plan().summary =
         Phrase(u"Fence cluster %1: %2 becomes read-only.").arg(clusterNameOf(cluster), namesOf(writers));

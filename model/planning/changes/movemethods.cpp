@@ -52,7 +52,8 @@ Phrase gtidObstacle(const Server &replica, const Server &master, MethodsAllowed 
         return Phrase(u"%1 replicates by coordinates").arg(nameOf(replica));
     // Such a replica does not tell which transactions it has received.
     if (!x.usesGtid() && !isOrphan && x.version.isMariaDb())
-        return Phrase(u"%1 replicates by coordinates; let it use GTID first: enable-gtid -i %1").arg(nameOf(replica));
+        return Phrase(u"%1 replicates by coordinates; let it use GTID first: `baton enable-gtid %1`")
+            .arg(nameOf(replica));
     if (!x.usesGtid() && !x.version.isMariaDb() && x.gtidMode != u"ON")
         return Phrase(u"%1 has gtid_mode %2")
             .arg(nameOf(replica), x.gtidMode.isEmpty() ? QStringLiteral("OFF") : x.gtidMode);
@@ -232,7 +233,7 @@ Status knowsItsPlace(const Instance &server, const Instance &master)
     return cannotPlan(
         u"needs-rebuild",
         QStringLiteral("without GTIDs on both nothing shows where %1 would continue below %2, and what was "
-                       "written meanwhile would be missing: rebuild it from there (rebuild -i %1)"),
+                       "written meanwhile would be missing: rebuild it from there (`baton rebuild %1`)"),
         {server.key.toString(), master.key.toString()});
 }
 
@@ -247,7 +248,8 @@ static Error notBelowAnybody(const FleetSnapshot &fleet, const Server &server, c
             {nameOf(server)});
     return cannotPlan(
         u"needs-rejoin",
-        QStringLiteral("%1 has no master, so it cannot be moved; to let it replicate from %2: rejoin -i %1 -d %2"),
+        QStringLiteral(
+            "%1 has no master, so it cannot be moved; to let it replicate from %2: `baton rejoin %1 --to %2`"),
         {nameOf(server), nameOf(master)});
 }
 

@@ -47,7 +47,7 @@ Status checkIsIdle(const Change &change)
         above.isValid() && !successorOfMaster(change.fleet, *change.server) && !isBrokenReplica(change))
         return cannotPlan(u"has-source",
                           QStringLiteral("%1 replicates from %2. If it is to be rebuilt all the same, detach it first: "
-                                         "detach-replica -i %1"),
+                                         "`baton detach-replica %1`"),
                           {change.name(), above.toString()});
     const QList<ServerPtr> below = change.fleet.replicasOf(change.server->key());
     if (!below.isEmpty() && isWritableMaster(*change.server))
@@ -57,12 +57,12 @@ Status checkIsIdle(const Change &change)
     if (!below.isEmpty())
         return cannotPlan(u"has-replicas",
                           QStringLiteral("%1 has replicas, %2 among them; give them another master first: "
-                                         "relocate-replicas -i %1 -d HOST:PORT"),
+                                         "`baton relocate-replicas %1 --to HOST:PORT`"),
                           {change.name(), below.first()->key().toString()});
     if (!server.readOnly)
         return cannotPlan(u"writable",
                           QStringLiteral("%1 accepts writes, which would be lost. If nobody needs them, make it "
-                                         "read-only first: set-read-only -i %1"),
+                                         "read-only first: `baton set-read-only %1`"),
                           {change.name()});
     return Done{};
 }
@@ -178,7 +178,7 @@ Result<ServerPtr> masterToFollow(const Change &change)
     return cannotPlan(
         u"no-successor",
         QStringLiteral(
-            "no server is known to have taken over from %1; name the server to be copied: rebuild -i %1 -d HOST:PORT"),
+            "no server is known to have taken over from %1; name the server to be copied: `baton rebuild %1 --from HOST:PORT`"),
         {change.name()});
 }
 
@@ -224,7 +224,7 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
             return QString();
         plan.warn(u"rebuild-not-needed",
                   QStringLiteral("%1 has no transaction that %2 lacks. Unless its rows differ, or the binary "
-                                 "logs that it needs are gone, a rejoin is enough: rejoin -i %1 -d %2"),
+                                 "logs that it needs are gone, a rejoin is enough: `baton rejoin %1 --to %2`"),
                   {change.name(), master->key().toString()});
         return QString();
     }
@@ -353,7 +353,7 @@ Status rebuild(const Change &change)
     if (const qint64 delay = change.server->instance.replication.sqlDelay; delay > 0)
         change.writer.plan().warn(u"delay-removed",
                                   QStringLiteral("the copy may not have the delay of %1. To delay it again: "
-                                                 "delay-replication -i %1 -duration %2s"),
+                                                 "`baton delay-replication %1 --duration %2s`"),
                                   {change.name(), QString::number(delay)});
     stages.stage(QStringLiteral("End its downtime"));
     stages.step(StepKind::EndDowntime, change.server->key(), QStringLiteral("It can take over again."),

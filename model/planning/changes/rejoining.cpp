@@ -32,7 +32,8 @@ Result<ServerPtr> newMaster(const Change &change)
         return change.writer.known(tree->record->master);
     return cannotPlan(
         u"no-successor",
-        QStringLiteral("no server is known to have taken over from %1; name the new master: -d HOST:PORT"),
+        QStringLiteral(
+            "no server is known to have taken over from %1; name the new master: `baton rejoin %1 --to HOST:PORT`"),
         {change.name()});
 }
 
@@ -100,13 +101,13 @@ Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
         return cannotPlan(
             u"needs-rebuild",
             QStringLiteral(
-                "%1 has no transactions, and the binary logs of %2 may not hold all its data: rebuild -i %1"),
+                "%1 has no transactions, and the binary logs of %2 may not hold all its data: `baton rebuild %1`"),
             {name, above});
     if (!own)
         return cannotPlan(
             u"needs-rebuild",
             QStringLiteral(
-                "without GTIDs Baton cannot tell whether %1 has more than %2: rebuild it from there: rebuild -i %1"),
+                "without GTIDs Baton cannot tell whether %1 has more than %2: rebuild it from there: `baton rebuild %1`"),
             {name, above});
     if (own->count > 0)
         return cannotPlan(
@@ -114,10 +115,10 @@ Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
             former.supportsMySqlGtid()
                 ? QStringLiteral(
                     "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether "
-                    "it can save them: rebuild -i %1; or, if their changes may stay on %1 alone: gtid-errant-inject-empty -i %1")
+                    "it can save them: `baton rebuild %1`; or, if their changes may stay on %1 alone: `baton gtid-errant-inject-empty %1`")
                 : QStringLiteral(
                     "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether "
-                    "it can save them: rebuild -i %1"),
+                    "it can save them: `baton rebuild %1`"),
             {name, above, QString::number(own->count), own->gtids, transactionsText(own->count)});
     return Done{};
 }
@@ -202,10 +203,11 @@ Status rejoin(const Change &change)
     if (!hasNeverWritten(change.fleet, former, master->instance))
         BATON_CHECK(checkHasNothingOfItsOwn(former.instance, master));
     if (const qint64 gone = countUnlogged(master->instance, former.instance); gone > 0)
-        return cannotPlan(u"needs-rebuild",
-                          QStringLiteral("%2 has purged %3 that %1 lacks. Name a server that has them (-d), or rebuild "
-                                         "it: rebuild -i %1"),
-                          {name, master->key().toString(), transactionsText(gone)});
+        return cannotPlan(
+            u"needs-rebuild",
+            QStringLiteral("%2 has purged %3 that %1 lacks. Name a server that has them (--to), or rebuild "
+                           "it: `baton rebuild %1`"),
+            {name, master->key().toString(), transactionsText(gone)});
     if (const Phrase doubt = doubtAboutLogs(master->instance, former.instance); !doubt.isEmpty())
         return cannotPlan(u"rejoin-in-doubt", QStringLiteral("%1"), {doubt});
     BATON_CHECK(knowsItsPlace(former.instance, master->instance));

@@ -84,7 +84,7 @@ Status applyReceived(const Change &change)
     if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno != 0 && !hasAppliedAll(change.server->instance))
         return cannotPlan(u"sql-error",
                           QStringLiteral("%1 cannot apply what it has received: %2. Fix that, or skip the transaction: "
-                                         "skip-query -i %1"),
+                                         "`baton skip-query %1`"),
                           {change.name(), link.lastSqlError});
     warnOfMissingAcknowledgements(change);
     only(change, QStringLiteral("Stop IO threads"), StepKind::StopReceiver,
@@ -371,7 +371,8 @@ Status makeReadOnly(const Change &change)
     } else {
         change.writer.plan().outage = kUntilEnded;
         change.writer.plan().warn(
-            u"stops-writes", QStringLiteral("nobody can write until somebody allows it again: set-writeable -i %1"),
+            u"stops-writes",
+            QStringLiteral("nobody can write until somebody allows it again: `baton set-writeable %1`"),
             {change.name()});
     }
     return Done{};
@@ -398,28 +399,28 @@ static Status checkMayBeWritable(const Change &change)
             u"replaced-in-recovery",
             QStringLiteral(
                 "%1 was replaced in a recovery, and two masters would accept writes. If it is to be used "
-                "again all the same, end its downtime, and then lost-in-recovery: end-downtime -i %1, twice"),
+                "again all the same, end its downtime, and then lost-in-recovery: `baton end-downtime %1`, twice"),
             {change.name()});
     if (isLostInRecovery(change.server->marks))
         return cannotPlan(
             u"replaced-in-recovery",
             QStringLiteral("%1 was replaced in a recovery, and two masters would accept writes. If it is to be used "
-                           "again all the same, end its downtime first: end-downtime -i %1"),
+                           "again all the same, end its downtime first: `baton end-downtime %1`"),
             {change.name()});
     const ServerPtr successor = followedSuccessor(change);
     if (successor && !successor->observation.valid())
         return cannotPlan(
             u"successor-unreachable",
             QStringLiteral("%1 was the master before %2, which does not respond and may accept writes. To replace "
-                           "%2: recover -i %2"),
+                           "%2: `baton recover %2`"),
             {change.name(), successor->key().toString()});
     if (successor)
         return cannotPlan(
             u"successor-writable",
             QStringLiteral(
                 "%1 was the master before %2, which accepts writes, and two masters would. To make it the "
-                "master again, switch over to it: graceful-master-takeover-auto -i %2 -d %1; to use it apart, "
-                "reset its replication first: reset-replica -i %1"),
+                "master again, switch over to it: `baton graceful-master-takeover-auto %2 --to %1`; to use it apart, "
+                "reset its replication first: `baton reset-replica %1`"),
             {change.name(), successor->key().toString()});
     return Done{};
 }

@@ -13,8 +13,8 @@ inline Status checkIsNotPartlyRebuilt(const Server &server)
     if (!isPartlyRebuilt(server))
         return Done{};
     return cannotPlan(u"skipped",
-                      QStringLiteral("%2. Repeat it: rebuild -i %1; or, if you know that the server has all data: "
-                                     "untag -i %1 -tag baton-skipped"),
+                      QStringLiteral("%2. Repeat it: `baton rebuild %1`; or, if you know that the server has all data: "
+                                     "`baton untag %1 --tag baton-skipped`"),
                       {server.key().toString(), skippedText(server)});
 }
 

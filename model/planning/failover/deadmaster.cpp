@@ -111,7 +111,7 @@ Status checkSiblingsCanFollow(const FailoverCase &c)
     return cannotPlan(
         u"strands-replicas",
         QStringLiteral("%1 replicates without GTID, so %2 could not be attached to it; set up GTID replication, or "
-                       "Pseudo-GTID (PseudoGTIDPattern), or promote it without them: recover -i %3"),
+                       "Pseudo-GTID (PseudoGTIDPattern), or promote it without them: `baton recover %3`"),
         {c.successor->key().toString(), stranded.join(QStringLiteral(", ")), c.failed->key().toString()});
 }
 
@@ -181,7 +181,7 @@ void writeFeeding(PlanWriter &writer, const FailoverCase &c, OnFailure onFailure
 /// The successor applies what it has received, and what only the donor has.
 void writeCatchingUp(PlanWriter &writer, const FailoverCase &c)
 {
-    writer.stage(QStringLiteral("Drain"));
+    writer.stage(QStringLiteral("Apply the relay log"));
     if (c.last.isManaged)
         writeRecordStep(writer, c.failed->key(), c.successor->key());
     const auto drain = [&](const Server &server, const Phrase &why) {

@@ -28,13 +28,13 @@ Status checkOldLoss(const FailoverCase &c)
         return cannotPlan(
             u"would-lose",
             QStringLiteral(
-                "%1 is the best replica and lacks %2 that %3 had written when it last responded (%4).%5 Bring %3 back, or its binary logs; or accept the loss: recover -i %3"),
+                "%1 is the best replica and lacks %2 that %3 had written when it last responded (%4).%5 Bring %3 back, or its binary logs; or accept the loss: `baton recover %3`"),
             {c.successor->key().toString(), size, c.failed->key().toString(), c.more.which, receiver});
     return cannotPlan(
         u"would-lose",
         QStringLiteral(
             "%1 is the best replica and lacks %2 that %3 had written %4 before it last responded, or earlier "
-            "(%5).%6 Bring %3 back, or its binary logs; or accept the loss: recover -i %3"),
+            "(%5).%6 Bring %3 back, or its binary logs; or accept the loss: `baton recover %3`"),
         {c.successor->key().toString(), size, c.failed->key().toString(), toHumanText(c.more.age), c.more.which,
          receiver});
 }
@@ -49,7 +49,7 @@ Status checkLossLimit(const FailoverCase &c)
                                          "MaxLostTransactions allows (%3). %4"),
                           {c.successor->key().toString(), transactionsText(lost),
                            QString::number(c.policy.mostLostTransactions),
-                           Phrase(u"To accept it: recover -i %1").arg(c.failed->key().toString())});
+                           Phrase(u"To accept it: `baton recover %1`").arg(c.failed->key().toString())});
     return Done{};
 }
 
@@ -60,7 +60,7 @@ Status checkHolders(const FailoverCase &c)
     if (c.policy.mostLostTransactions > 0 || c.terms.lessons.askedForLogs.value(c.successor->key()))
         return Done{};
     const QString master = c.failed->key().toString();
-    const Phrase remedy = Phrase(u"To accept it: recover -i %1").arg(master);
+    const Phrase remedy = Phrase(u"To accept it: `baton recover %1`").arg(master);
     if (c.policy.mostLostTransactions == 0 && c.last.mayBeOnNoReplica && !c.last.discarded.isEmpty())
         return cannotPlan(u"holders-restarted",
                           QStringLiteral("what %1 acknowledged last may have been lost in the restart of %2 "
@@ -76,7 +76,7 @@ Status checkHolders(const FailoverCase &c)
         return cannotPlan(
             u"holders-restarted",
             QStringLiteral("%1 may be the only server with its last commits, because the restart of %2 may "
-                           "have discarded the relay log. Bring %1 back, or accept the loss: recover -i %1"),
+                           "have discarded the relay log. Bring %1 back, or accept the loss: `baton recover %1`"),
             {master, serverNames(c.last.allRestarted)});
     return Done{};
 }
@@ -88,7 +88,7 @@ Status checkProof(const FailoverCase &c)
         return Done{};
     return cannotPlan(
         u"unproven",
-        u"the durability policy %1 allows no failover without proof that nothing is lost: %2. %3. To accept the loss%4: recover -i %5"_s,
+        u"the durability policy %1 allows no failover without proof that nothing is lost: %2. %3. To accept the loss%4: `baton recover %5`"_s,
         {toString(durabilityOf(*c.failed)->policy), why, c.last.remedy,
          c.last.allowsSecondMaster ? u", and the risk of a second master"_s : QString(), c.failed->key().toString()});
 }

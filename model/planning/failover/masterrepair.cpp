@@ -31,9 +31,9 @@ Result<ServerPtr> masterToRepair(const Cluster &cluster, const InstanceKey &key)
 
 Error replaced(const QString &name)
 {
-    return cannotPlan(u"replaced",
-                      QStringLiteral("another server took over from %1; let it replicate from that one: rejoin -i %1"),
-                      {name});
+    return cannotPlan(
+        u"replaced",
+        QStringLiteral("another server took over from %1; let it replicate from that one: `baton rejoin %1`"), {name});
 }
 
 /// A restored backend knows only the names of its servers until they respond.
@@ -47,7 +47,7 @@ Status checkAfterRestore(const Cluster &cluster, const Server &master)
     return cannotPlan(
         u"restored",
         QStringLiteral(
-            "Baton's records were restored, and %2 may have been promoted since they were saved. If %1 is still the master: set-writeable -i %1"),
+            "Baton's records were restored, and %2 may have been promoted since they were saved. If %1 is still the master: `baton set-writeable %1`"),
         {master.key().toString(), hasUnseen ? (*unseen)->key().toString() : QStringLiteral("another server")});
 }
 
@@ -59,7 +59,7 @@ Status checkHasItsAlias(const Cluster &cluster, const Server &master)
     return cannotPlan(
         u"alias-taken",
         QStringLiteral(
-            "%2 has the cluster alias of %1, and may have replaced it. If %1 is still the master: set-writeable -i %1"),
+            "%2 has the cluster alias of %1, and may have replaced it. If %1 is still the master: `baton set-writeable %1`"),
         {master.key().toString(), cluster.aliasHolder});
 }
 
@@ -91,19 +91,20 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
         return cannotPlan(
             u"old-master-writable",
             QStringLiteral("%1 accepts writes, which was the master before %2; if %2 is to be the master, "
-                           "make %1 read-only first: set-read-only -i %1"),
+                           "make %1 read-only first: `baton set-read-only %1`"),
             {oldMasters.first()->key().toString(), name});
     BATON_CHECK(checkHasNoSuccessor(master.key(), terms.replacedBy));
     if (terms.isMeantSo)
         return cannotPlan(
             u"read-only-on-purpose",
-            QStringLiteral("%1 was made read-only on purpose (set-read-only); set-writeable -i %1 ends that"), {name});
+            QStringLiteral("%1 was made read-only on purpose (set-read-only); `baton set-writeable %1` ends that"),
+            {name});
     for (const ServerPtr &other : cluster.servers) {
         if (other->key() != master.key() && !other->instance.readOnly && !other->instance.isBinlogServer())
             return cannotPlan(
                 u"other-writer",
                 QStringLiteral("%1 accepts writes, or did when it last responded; if %2 is to be the master, "
-                               "make %1 read-only first: set-read-only -i %1"),
+                               "make %1 read-only first: `baton set-read-only %1`"),
                 {other->key().toString(), name});
     }
     BATON_CHECK(checkIsMaster(cluster, master));

@@ -34,9 +34,9 @@ Status looksDead(const FleetSnapshot &fleet, const Server &server)
         return Error{ErrorCode::NotFound,
                      server.instance.isReplica()
                          ? Phrase(u"%1 responds, so there is nothing to recover from; to give its replicas another "
-                                  "master: relocate-replicas -i %1 -d HOST:PORT")
+                                  "master: `baton relocate-replicas %1 --to HOST:PORT`")
                                .arg(name)
-                         : Phrase(u"%1 responds, so there is nothing to recover from; to replace it: %2 -i %1")
+                         : Phrase(u"%1 responds, so there is nothing to recover from; to replace it: `baton %2 %1`")
                                .arg(name, kSwitchAutoCommand),
                      0};
     const QStringList connected = connectedTo(fleet, server.key());
@@ -45,7 +45,7 @@ Status looksDead(const FleetSnapshot &fleet, const Server &server)
     return cannotPlan(
         u"master-may-be-up",
         QStringLiteral("%1 does not respond here, but it may be up, because replicas are connected to it: %2. If it "
-                       "is to be replaced all the same: %3 -i %1"),
+                       "is to be replaced all the same: `baton %3 %1`"),
         {name, connected.join(QStringLiteral(", ")), kForceFailoverCommand.toString()});
 }
 

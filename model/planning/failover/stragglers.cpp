@@ -49,7 +49,7 @@ Status mayFollow(const Server &replica, const Server &master, bool wasReplaced)
     if (wasReplaced && !isProof)
         return Error{ErrorCode::Conflict,
                      Phrase(u"%1 was promoted and replaced itself. If it has nothing of its own: "
-                            "detach-replica -i %1, then rejoin -i %1")
+                            "`baton detach-replica %1`, then `baton rejoin %1`")
                          .arg(replica.key().toString()),
                      0};
     if (!own || own->count == 0)
@@ -59,10 +59,10 @@ Status mayFollow(const Server &replica, const Server &master, bool wasReplaced)
         (replica.instance.supportsMySqlGtid()
              ? Phrase(
                  u"%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether "
-                 "it can save them: rebuild -i %1; or, if their changes may stay on %1 "
-                 "alone: gtid-errant-inject-empty -i %1")
+                 "it can save them: `baton rebuild %1`; or, if their changes may stay on %1 "
+                 "alone: `baton gtid-errant-inject-empty %1`")
              : Phrase(
-                 u"%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether it can save them: rebuild -i %1"))
+                 u"%1 has transactions that %2 lacks, %3 in all: %4. A rebuild deletes them, and says first whether it can save them: `baton rebuild %1`"))
             .arg(replica.key().toString(), master.key().toString(), QString::number(own->count), own->gtids),
         0};
 }

@@ -80,14 +80,14 @@ void addWarnings(Plan &plan, const FailoverCase &c)
         if (const QString delay = lostDelayOf(key, c); !delay.isEmpty())
             plan.warn(u"delay-removed",
                       QStringLiteral("%1 is no longer delayed, because it had to apply its relay log. To delay it "
-                                     "again: delay-replication -i %1 -duration %2s"),
+                                     "again: `baton delay-replication %1 --duration %2s`"),
                       {key.toString(), delay});
         else if (const ServerPtr lost = c.cluster.find(key);
                  lost && isReachable(*lost) && holdsBackTransactions(lost->instance))
             plan.warn(
                 u"delay-kept",
                 QStringLiteral("%1 cannot follow the new master now. It keeps its delay and its relay log; when it has "
-                               "applied that: rejoin -i %1"),
+                               "applied that: `baton rejoin %1`"),
                 {key.toString()});
     }
     plan.warnOfEach(u"channels-left", feedsLeftToPeople(c));

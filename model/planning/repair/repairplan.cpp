@@ -375,7 +375,7 @@ static Status checkHasNotPurged(const Instance &source, const Instance &replica)
         return Done{};
     return cannotPlan(u"relay-log-only-copy",
                       QStringLiteral("%2 has purged %3 that %1 has not applied, so the relay log of %1 is kept. To "
-                                     "give it up: rebuild -i %1"),
+                                     "give it up: `baton rebuild %1`"),
                       {replica.key.toString(), source.key.toString(), transactionsText(gone)});
 }
 

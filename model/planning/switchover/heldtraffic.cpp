@@ -101,18 +101,21 @@ Phrases drainWarnings(const ProxyFacts &proxy)
         return {Phrase(u"traffic may not be held at %1: %2").arg(proxy.name, proxy.error)};
     Phrases warnings;
     if (proxy.neverMultiplexes)
-        warnings << Phrase(u"no session in %1 will drain, because mysql-multiplexing is off").arg(proxy.name);
+        warnings << Phrase(u"no session in %1 will release its connection, because mysql-multiplexing is off")
+                        .arg(proxy.name);
     else if (proxy.keepsAfterInsert)
         warnings
-            << Phrase(u"sessions in %1 that have just inserted an AUTO_INCREMENT value will not drain, because of "
-                      "mysql-auto_increment_delay_multiplex (with 0 they do, but only a plain SELECT LAST_INSERT_ID() "
-                      "then returns the right id)")
+            << Phrase(
+                   u"sessions in %1 that have just inserted an AUTO_INCREMENT value keep their connection, because of "
+                   "mysql-auto_increment_delay_multiplex (with 0 they release it, but only a plain SELECT LAST_INSERT_ID() "
+                   "then returns the right id)")
                    .arg(proxy.name);
     if (!proxy.lasting.isEmpty()) {
         constexpr qsizetype kShown = 3;
         const qsizetype more = proxy.lasting.size() - kShown;
-        warnings << (proxy.endsLasting ? Phrase(u"these connections through %1 will be ended between transactions: %2")
-                                       : Phrase(u"these sessions in %1 keep their connection, and may not drain: %2"))
+        warnings << (proxy.endsLasting
+                         ? Phrase(u"these connections through %1 will be ended between transactions: %2")
+                         : Phrase(u"these sessions in %1 keep their connection, and may not finish in time: %2"))
                         .arg(proxy.name,
                              Phrase(proxy.lasting.mid(0, kShown).join(u"; "))
                                  .then(more > 0 ? Phrase(u"and %1 more").arg(more) : Phrase()));

@@ -387,7 +387,7 @@ Status acceptIncomplete(Plan &plan, const Handover &h, const Phrase &lacks)
 {
     if (!h.forced)
         return cannotPlan(u"needs-force",
-                          QStringLiteral("%1. To promote it all the same: force-master-takeover -i %2 -d %3"),
+                          QStringLiteral("%1. To promote it all the same: `baton force-master-takeover %2 --to %3`"),
                           {lacks, h.master->key().toString(), h.successor->key().toString()});
     plan.warnOfEach(u"candidate-lacks", {lacks});
     plan.unknownLoss = lacks;
@@ -462,11 +462,10 @@ Result<ServerPtr> masterInOffice(const FleetSnapshot &fleet, const InstanceKey &
     const ServerPtr root = cluster.master();
     if (const InstanceKey feeder = root ? feederOf(cluster, *root) : InstanceKey{};
         masters.isEmpty() && feeder.isValid())
-        return cannotPlan(
-            u"unknown-source",
-            QStringLiteral("%1 replicates from %2, which Baton does not know. End that first (reset-replica -i "
-                           "%1), and set it up on the new master afterwards"),
-            {root->key().toString(), feeder.toString()});
+        return cannotPlan(u"unknown-source",
+                          QStringLiteral("%1 replicates from %2, which Baton does not know. End that first "
+                                         "(`baton reset-replica %1`), and set it up on the new master afterwards"),
+                          {root->key().toString(), feeder.toString()});
     QStringList names;
     for (const ServerPtr &one : std::as_const(masters))
         names << one->key().toString();
@@ -489,7 +488,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     const bool forced = isForced(order);
     if (master->marks.inMaintenance && !forced)
         return cannotPlan(u"in-maintenance",
-                          QStringLiteral("%1 is in maintenance; end that first: end-maintenance -i %1"),
+                          QStringLiteral("%1 is in maintenance; end that first: `baton end-maintenance %1`"),
                           {master->key().toString()});
     const InstanceKey wanted = fleet.keyOf(order.destination);
     BATON_TRY(ranked, switchCandidates(fleet, master->key(), wanted, policy));

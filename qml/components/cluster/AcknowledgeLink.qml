@@ -11,6 +11,6 @@ LinkText {
 
     objectName: "acknowledge:" + failedKey
     enabled: Session.mayWrite
-    text: qsTr("Acknowledge…")
+    text: qsTr("Mark as handled…")
     onClicked: Navigation.acknowledge(uid, failedKey)
 }

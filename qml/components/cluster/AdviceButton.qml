@@ -18,8 +18,8 @@ BButton {
         "end-downtime": ["downtime", qsTr("End downtime")], "end-maintenance": ["maintenance", qsTr("End maintenance")],
         "resume": ["pause", qsTr("Resume failover")], "enable-global-recoveries": ["recoverySwitch", qsTr("Enable failover")],
         "release-failover-brake": ["brake", qsTr("Release the brake")],
-        "ack-cluster-recoveries": ["acknowledge", problem?.code === "recovery-blocked" ? qsTr("Unblock the failover") : qsTr("Acknowledge")],
-        "ack-instance-recoveries": ["acknowledge", qsTr("Acknowledge")]
+        "ack-cluster-recoveries": ["acknowledge", problem?.code === "recovery-blocked" ? qsTr("Unblock the failover") : qsTr("Mark as handled")],
+        "ack-instance-recoveries": ["acknowledge", qsTr("Mark as handled")]
     })
     readonly property var pages: ({ "resume-job": ["jobs", qsTr("Resume the job")], "abort-job": ["jobs", qsTr("Abort the job")] })
 

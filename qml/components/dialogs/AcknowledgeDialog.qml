@@ -14,8 +14,8 @@ ServerDialog {
 
     name: "acknowledge"
     keys: [failedKey]
-    title: failedKey === "" ? qsTr("Acknowledge the recoveries of %1").arg(Session.aliasOf(Navigation.cluster))
-                            : qsTr("Acknowledge the recovery of %1").arg(failedKey)
+    title: failedKey === "" ? qsTr("Mark the recoveries of %1 as handled").arg(Session.aliasOf(Navigation.cluster))
+                            : qsTr("Mark the recovery of %1 as handled").arg(failedKey)
     lifts: "ack-cluster-recoveries"
     liftsIn: !visible ? "" : failedKey === "" ? Navigation.cluster : Session.clusterOf(failedKey)
     first: comment
@@ -24,7 +24,7 @@ ServerDialog {
 
     BText {
         width: parent.width
-        text: qsTr("An unacknowledged recovery can block the next failover for RecoveryPeriodBlockSeconds. If no other blocker is left, a master that is down now is replaced as soon as you acknowledge.")
+        text: qsTr("An unhandled recovery can block the next failover for RecoveryPeriodBlockSeconds. If no other blocker is left, a master that is down now is replaced as soon as you do this.")
         wrapMode: Text.Wrap
     }
     LabelledField { id: comment; objectName: "acknowledgeReason"; width: parent.width; label: qsTr("Reason"); onAccepted: dialog.go() }
@@ -36,7 +36,7 @@ ServerDialog {
 
     buttons: BButton {
         objectName: "acknowledgeSure"
-        text: qsTr("Acknowledge")
+        text: qsTr("Mark as handled")
         primary: true
         dangerous: dialog.consent.isNeeded
         enabled: dialog.ready

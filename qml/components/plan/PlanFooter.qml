@@ -71,7 +71,7 @@ Rectangle {
             visible: nameField.visible
             text: footer.change.danger ? Format.unbroken(qsTr("Type %1 to confirm.").arg(footer.change.nameToType))
                 : (footer.change.destroys ? qsTr("This deletes data permanently. Type the server's name to continue: %1")
-                                          : qsTr("Writes will stop. Type the cluster's name to continue: %1")).arg(Format.unbroken(footer.change.nameToType))
+                                          : qsTr("Writes will be interrupted. Type the cluster's name to continue: %1")).arg(Format.unbroken(footer.change.nameToType))
             wrapMode: Text.Wrap
         }
         BField {

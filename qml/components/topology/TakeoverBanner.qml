@@ -49,7 +49,7 @@ BBanner {
         objectName: "acknowledgeTakeover"
         visible: !latest.acknowledged
         enabled: Session.mayWrite && !pause.running
-        text: qsTr("Acknowledge") + (prices.found.length > 0 ? "…" : "")
+        text: qsTr("Mark as handled") + (prices.found.length > 0 ? "…" : "")
         tip: qsTr("Allows the next failover of this cluster")
         onClicked: {
             if (prices.found.length > 0)

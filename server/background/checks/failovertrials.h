@@ -28,7 +28,8 @@ public:
     /// Tries a replica of a living master, in the background, when its last trial is long enough ago: a minute for the successor, ten
     /// for others, half a minute where something was wrong or it lags. It is tried at once when it begins or ceases to lag.
     void tryServer(const ClusterPtr &cluster, const ServerPtr &replica, bool isSuccessor);
-    /// Asks a master each minute which accounts could write there after another one has taken over, and whether it starts writable.
+    /// Asks a master which accounts could write there after another one has taken over, and whether it starts writable. That is
+    /// repeated each minute, and sooner while SET PERSIST could end a problem.
     void tryMaster(const Server &master);
     void tryHooks();
     Rehearsal found() const;

@@ -61,7 +61,7 @@ Alerts recoveryAlerts(const QList<Notice> &notices, const Alerts &open)
     for (const Notice &notice : notices) {
         const QJsonObject &data = notice.data;
         const QString server = data[u"server"].toString(), key = kRecoveryAlert.toString() + u'/' + server;
-        const QString title = u"unacknowledged recovery of "_s + server;
+        const QString title = u"unhandled recovery of "_s + server;
         if (const auto alert = alerts.find(key); notice.type == u"transactions.saved" && alert != alerts.end()) {
             alert->insert(u"saved", data[u"summary"]);
             *alert = alertData(*alert, alert->value(u"severity") == u"critical"_s, title,

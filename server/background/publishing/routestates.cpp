@@ -30,7 +30,7 @@ QList<ProxyFacts> MasterPublisher::wrongRoutes(const Cluster &cluster) const
                 wrong << ProxyFacts{
                     state.name,
                     QStringLiteral("it is left as it is, because %1. Once only the right master is writable, run "
-                                   "submit-masters-to-kv-stores -alias %2")
+                                   "`baton submit-masters-to-kv-stores %2`")
                         .arg(m_doubts.value(name), shellWord(name))};
         }
     }

@@ -73,7 +73,7 @@ Result<FailoverBrake> BrakeKeeper::engage(const QList<InstanceKey> &failed, cons
                            u"%1 masters failed within %2: %3"_s.arg(
                                QString::number(failed.size()), toHumanText(policy.brakeWindow), names.join(u", "))};
     logError(u"The failover brake is engaged, and no automatic recovery starts. %1. Check the network, then run "
-             "release-failover-brake -alias CLUSTER, or -alias '*' for all clusters."_s.arg(entry.message));
+             "`baton release-failover-brake CLUSTER`, or give '*' for all clusters."_s.arg(entry.message));
     if (const Status added = AuditTable(m_parts.database).add(entry); !added)
         logError(u"Cannot add the failover brake to the audit: "_s + added.error().message);
     m_parts.events.publish(event::AuditAdded{{now, entry.type, {}, {}, entry.message}});

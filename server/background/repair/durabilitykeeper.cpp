@@ -230,8 +230,8 @@ bool DurabilityKeeper::endPolicy(const InstanceKey &master)
 /// Whether a rolling restart explains the error.
 static bool isOfRestart(const Error &error, const QList<ServerPtr> &replicas)
 {
-    return isConnectionError(error.native) && std::ranges::any_of(replicas, [&error](const ServerPtr &one) {
-               return !claimHolder(*one, ClaimKind::Restart).isEmpty() && error.message.contains(one->key().toString());
+    return isConnectionError(error.native) && std::ranges::any_of(replicas, [](const ServerPtr &one) {
+               return !claimHolder(*one, ClaimKind::Restart).isEmpty();
            });
 }
 

@@ -223,7 +223,7 @@ Attempts::End IsolationFence::reopen(const ClosedMaster &closed, const Cluster &
     const QString name = closed.key.toString();
     if (const Status opened = setWriteable(closed, cluster); !opened.ok())
         return {kPause,
-                u"FenceMasterOnIsolation: %1 stays read-only: %2. If it is the master: set-writeable -i %1"_s.arg(
+                u"FenceMasterOnIsolation: %1 stays read-only: %2. If it is the master: `baton set-writeable %1`"_s.arg(
                     name, opened.error().message)};
     logWarning(
         u"FenceMasterOnIsolation: %1 accepts writes again, since no other server has taken over from it."_s.arg(name));

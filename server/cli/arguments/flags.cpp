@@ -20,7 +20,7 @@ const QList<FlagSpec> &flagSpecs()
         {"alias", &A::alias, "cluster name or alias"},
         {"pattern", &A::pattern, "text or regular expression to search for"},
         {"owner", &A::owner, "who performs the operation; the system user when not given"},
-        {"reason", &A::reason, "reason for the operation, or comment of an acknowledgement"},
+        {"reason", &A::reason, "reason for the operation"},
         {"duration", &A::duration, "length of downtime, maintenance or delay: a number and s, m, h, d or w"},
         {"promotion-rule", &A::promotionRule, "prefer, neutral, prefer_not or must_not"},
         {"pool", &A::pool, "pool name"},

@@ -59,7 +59,7 @@ Status restoreFrom(const QString &path, const Settings &settings, Wall now, QTex
     out << u"Restored %1 servers and %2 records of %3 into %4. Start Baton now.\n"_s.arg(
         QString::number(summary.servers), QString::number(summary.records), summary.created, database->name());
     for (const InstanceKey &key : std::as_const(summary.unverified))
-        out << u"%1 was replaced, lost or fenced at that time. Baton no longer keeps it read-only, and does not make it writable: check it. If it is the master, run: set-writeable -i %1\n"_s
+        out << u"%1 was replaced, lost or fenced at that time. Baton no longer keeps it read-only, and does not make it writable: check it. If it is the master, run: `baton set-writeable %1`\n"_s
                    .arg(key.toString());
     return Done{};
 }

@@ -1,12 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/api/wholecommands.h"
 #include "model/assessment/preview.h"
 #include "model/planning/changes/changetext.h"
 #include "model/text/simpleduration.h"
 #include "server/cli/verbs/service.h"
-
-#include <QRegularExpression>
 
 namespace baton::verbs {
 
@@ -49,11 +46,11 @@ Status showPlan(Call &call, const QJsonObject &json)
         plan.method = MoveMethod::None;
         plan.stages.clear();
     }
-    call.say(withWholeCommands(describePlan(plan, {})).section(u'\n', 0, -2)); // the last line is for `-c`
+    call.say(describePlan(plan, {}).section(u'\n', 0, -2)); // the last line is for `-c`
     if (plan.outage)
         call.say(u"Writes stop for about %1."_s.arg(toHumanText(*plan.outage)));
     for (const QString &line : afterwardsLines(json))
-        call.say(withWholeCommands(line));
+        call.say(line);
     return Done{};
 }
 
@@ -76,7 +73,7 @@ Result<int> confirmAndRun(Call &call, Service &service, const QStringList &flags
     call.say(master.isEmpty() ? u"Done."_s : u"Done. The master is now %1."_s.arg(master));
     for (const QJsonValue note : reason[u"args"].toArray()) {
         if (!plan[u"warnings"].toArray().contains(note))
-            call.say(u"Note: "_s + withWholeCommands(note.toString()));
+            call.say(u"Note: "_s + note.toString());
     }
     return kExitDone;
 }
@@ -105,14 +102,7 @@ Result<int> change(Call &call)
     BATON_TRY(service, Service::find(call));
     BATON_TRY(flags, targetFlags(service, call));
     const QString query = call.arguments.force ? u"force=true"_s : unprotectedQuery(call);
-    const Result<QJsonObject> planned = service.plan(commandOf(call), flags, query);
-    if (!planned) {
-        // The service names the flag of `-c`. In advice to use another command, it stays.
-        static const QRegularExpression destination(uR"(-i \S+ -d\b(*SKIP)(*F)|(?<=[ (])-d\b)"_s);
-        return Error{planned.error().code,
-                     QString(planned.error().message).replace(destination, u"--"_s + verbFlags(call.spec).first())};
-    }
-    const QJsonObject &plan = *planned;
+    BATON_TRY(plan, service.plan(commandOf(call), flags, query));
     BATON_CHECK(showPlan(call, plan));
     if (deletesUnsaved(plan) && !call.arguments.force && !call.arguments.dryRun)
         return call.failure(kExitNotConfirmed,

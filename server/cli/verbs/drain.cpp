@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/api/wholecommands.h"
 #include "server/cli/verbs/service.h"
 #include "server/core/systemuser.h"
 
@@ -72,7 +71,7 @@ Result<QJsonObject> followDrain(Call &call, Service &service, QJsonObject drain,
             blocked > 0 || isOver(drain) ? shown : drain.value(u"reasons").toVariant().toStringList();
         for (const QString &line : reasons) {
             if (!shown.contains(line))
-                call.say(withWholeCommands(line));
+                call.say(line);
         }
         shown = reasons;
     }
@@ -94,7 +93,7 @@ Result<int> drain(Call &call)
     BATON_TRY(previewed, service.post(request + u"&plan=1"_s, false));
     const QJsonObject plan = previewed[u"Details"].toObject();
     call.json.insert(u"plan", plan);
-    call.say(withWholeCommands(plan[u"text"].toString()));
+    call.say(plan[u"text"].toString());
     if (const QStringList names = plan[u"unprotected"].toVariant().toStringList();
         !names.isEmpty() && !arguments.allowsUnprotected) {
         const QString text = u"To accept that for %1, add --allow-unprotected."_s.arg(names.join(u", "));

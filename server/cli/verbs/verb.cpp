@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/verbs/verb.h"
 
-#include "model/api/wholecommands.h"
 #include "model/json/jsontext.h"
 #include "model/text/printable.h"
 
@@ -18,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 void Call::warn(const QString &text)
 {
-    streams.err << u"Warning: "_s << withWholeCommands(text) << Qt::endl;
+    streams.err << u"Warning: "_s << text << Qt::endl;
     json.insert(u"warnings", json.value(u"warnings").toArray() << text);
 }
 
@@ -49,7 +48,7 @@ int run(Function function, const CommandSpec &spec, const Arguments &arguments, 
         : call.failure(kExitUsage,
                        u"Usage: baton %1 %2; see baton help %1"_s.arg(QString::fromLatin1(spec.name), operands));
     if (!result) {
-        streams.err << withWholeCommands(result.error().message) << Qt::endl;
+        streams.err << result.error().message << Qt::endl;
         call.json.insert(u"error", result.error().message);
     }
     const int code = result.valueOr(call.failureCode);

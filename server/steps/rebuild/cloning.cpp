@@ -116,7 +116,7 @@ Error brokenOff(const InstanceKey &server, const Error &why)
     return {
         ErrorCode::Conflict,
         QStringLiteral("%1 has lost its data and did not get all of the new ones: %2. It stays read-only; once that "
-                       "is fixed: rebuild -i %1")
+                       "is fixed: `baton rebuild %1`")
             .arg(server.toString(), why.message),
         why.native};
 }
@@ -130,8 +130,8 @@ Error notCompared(const Instance &copy, const Error &why)
             + QStringLiteral(
                   ". It was acknowledging for %1 after its start, so a new master may lack acknowledged commits that it has")
                   .arg(copy.replication.master.toString());
-    error.message =
-        error.message + QStringLiteral(". Name the current master: rejoin -i %1 -d HOST:PORT").arg(copy.key.toString());
+    error.message = error.message
+        + QStringLiteral(". Name the current master: `baton rejoin %1 --to HOST:PORT`").arg(copy.key.toString());
     return error;
 }
 

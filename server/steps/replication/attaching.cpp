@@ -323,7 +323,7 @@ StepOutcome attach(ServerJob &job, const Entrance &to, Threads starts, const Clo
     if (done.status.ok() || !done.status.error().message.contains(u"fatal error 1236"))
         return done;
     Error error = done.status.error();
-    error.message = error.message + QStringLiteral("; rebuild it: rebuild -i %1").arg(job.instance.key.toString());
+    error.message = error.message + QStringLiteral("; rebuild it: `baton rebuild %1`").arg(job.instance.key.toString());
     return failed(error.because(u"needs-rebuild"));
 }
 

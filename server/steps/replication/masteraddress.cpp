@@ -67,7 +67,7 @@ Result<MasterAddress> addressFor(ServerJobs &jobs, const Step &step, const StepO
     const QString why = u"cannot use a virtual name for %1: %2"_s.arg(master, found.error().message);
     if (!options.mayUseRealName && address.registered.isValid())
         return Error{ErrorCode::Conflict,
-                     u"%1. Fix the name, or remove it: deregister-hostname-unresolve -i %2"_s.arg(why, master)};
+                     u"%1. Fix the name, or remove it: `baton deregister-hostname-unresolve %2`"_s.arg(why, master)};
     address.unusable = u"; "_s + why;
     return address;
 }

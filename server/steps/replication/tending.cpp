@@ -311,11 +311,12 @@ StepOutcome startReplication(ServerJob &job, const Step &step, const Clock &cloc
     const Replication &link = job.instance.replication;
     while (watches && started.status.ok() && !hasAppliedAll(job.instance) && !soon.passed(clock.now())) {
         if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno != 0)
-            return failed({ErrorCode::Conflict,
-                           QStringLiteral(
-                               "the SQL thread of %1 has stopped again: %2. To skip that transaction: skip-query -i %1")
-                               .arg(job.instance.key.toString(), link.lastSqlError),
-                           0});
+            return failed(
+                {ErrorCode::Conflict,
+                 QStringLiteral(
+                     "the SQL thread of %1 has stopped again: %2. To skip that transaction: `baton skip-query %1`")
+                     .arg(job.instance.key.toString(), link.lastSqlError),
+                 0});
         std::this_thread::sleep_for(5ms);
         if (const Status looked = job.look(); !looked.ok())
             return failed(looked.error());

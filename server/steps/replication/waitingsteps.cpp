@@ -181,7 +181,7 @@ Status checkLogsIn(ServerJob &job, const Clock &clock)
         return Done{};
     return Error{ErrorCode::Conflict,
                  QStringLiteral("%1 no longer replicates from %2: %3 (%4). Give it the replication account with CHANGE "
-                                "MASTER, then: start-replica -i %1")
+                                "MASTER, then: `baton start-replica %1`")
                      .arg(job.instance.key.toString(), link.master.toString(), link.lastIoError.simplified(),
                           QString::number(link.lastIoErrno))};
 }
@@ -261,8 +261,9 @@ static Status changeAndStart(ServerJob &job, const NewMaster &to)
     if (started.ok() || !moves || started.error().code != ErrorCode::Refused || !job.look().ok()
         || link.master != to.master)
         return started;
-    return started.error().within(QStringLiteral("%1 points to %2, but did not start (start-replica -i %1 tries again)")
-                                      .arg(job.instance.key.toString(), to.master.toString()));
+    return started.error().within(
+        QStringLiteral("%1 points to %2, but did not start (`baton start-replica %1` tries again)")
+            .arg(job.instance.key.toString(), to.master.toString()));
 }
 
 StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Deadline deadline)

@@ -247,7 +247,7 @@ Status PlanTable::refuseMaintained(const QList<InstanceKey> &servers)
             if (locked.isEmpty() && servers.contains(key))
                 locked =
                     QStringLiteral(
-                        "%1 is in maintenance by %2 since %3 (%4); when that work is done, run end-maintenance -i %1")
+                        "%1 is in maintenance by %2 since %3 (%4); when that work is done, run `baton end-maintenance %1`")
                         .arg(key.toString(), row.text(2), toSqlText(row.time(4)), row.text(3));
         }));
     return locked.isEmpty() ? Status(Done{}) : Status(Error{ErrorCode::Conflict, locked, 0});

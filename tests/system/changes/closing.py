@@ -44,7 +44,7 @@ class HandedOver(Switcher):
         former, other = self.sb.node("n1"), self.sb.node("n3")
         self.move(AUTO, "n1", "n2")
         self.assert_master("n2")
-        self.assertIn(f"switch over to it: {AUTO}", self.said(1, "set-writeable", "-i", former.address).stderr)
+        self.assertIn(f"switch over to it: `baton {AUTO}", self.said(1, "set-writeable", "-i", former.address).stderr)
         self.restarted()
         self.wait(lambda: not servers.writeable(former), 20, "it is made read-only when it is back")
         self.baton.kill9()
@@ -63,5 +63,5 @@ class HandedOver(Switcher):
         self.holds_for(3, lambda: servers.writeable(former), "it is left the master")
         self.ends_otherwise = "the master was made read-only by hand"
         self.command("set-read-only", "-i", former.address)
-        ends = f"No server is writable: {former.address} is read-only; set-writeable -i {former.address} ends that."
+        ends = f"No server is writable: {former.address} is read-only; baton set-writeable {former.address} ends that."
         self.wait_printed(ends, "explain", "-i", former.address)

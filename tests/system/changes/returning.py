@@ -83,9 +83,9 @@ class ByHand(Returning):
         self.assertIn("already", str(again.exception))
         self.move("reset-replica", "n1")
         alone = self.wait_finding("n1", lambda one: one["codes"] == "SeparatedServer", "it stands alone")
-        self.assertIn(f"rejoin -i {self.address('n1')}", alone["evidence"]["gate"]["remedy"])
+        self.assertIn(f"`baton rejoin {self.address('n1')}`", alone["evidence"]["gate"]["remedy"])
         self.wait_printed("SeparatedServer", "replication-analysis")
-        self.assertIn(f"rejoin -i {self.address('n1')}", self.command("explain", "-i", self.address("n1")))
+        self.assertIn(f"`baton rejoin {self.address('n1')}`", self.command("explain", "-i", self.address("n1")))
         self.move("rejoin", "n1")
         self.wait(lambda: not self.baton.finding("n1"), 10, "it is no finding any more")
 

@@ -77,7 +77,7 @@ class FullLog(Unwritable):
             writer.await_ack(0, 5)
             self.fill()
             remedy = self.found("not-actionable", "writes do not end")["evidence"]["gate"]["remedy"]
-            self.assertIn(f"recover -i {self.sb.master.address}", remedy)
+            self.assertIn(f"`baton recover {self.sb.master.address}`", remedy)
             began = time.monotonic()
             self.baton.api(f"recover/{self.sb.master.address.replace(':', '/')}", timeout=60)
             self.replaced(began, writer)

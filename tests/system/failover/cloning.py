@@ -89,7 +89,7 @@ class FailoverDuringClone(Managed):
                 self.replaced(writer, "n1")
             finally:
                 self.sb.fault("n3", "start")
-            self.assertIn(f"rejoin -i {copy.address}", asked.result().stderr)
+            self.assertIn(f"`baton rejoin {copy.address} --to ", asked.result().stderr)
             self.assertEqual(copy.value("SELECT SERVICE_STATE FROM performance_schema.replication_connection_status"), "OFF")
             self.command("rejoin", "-i", copy.address, "-d", self.sb.node("n2").address)
             self.await_set("n2", "n3", seconds=60)

@@ -160,7 +160,9 @@ class Damaged(Examined):
         if kind.family == "mysql":
             self.on_replica("n2", "DROP DATABASE IF EXISTS absent")
             self.wait(lambda: self.baton.instance("n2")["GtidErrant"], LIMIT, "the service sees the errant transaction")
-            self.command(*remedy("errant-transactions").split()[2:])
+            words = remedy("errant-transactions").split()[1:]
+            subprocess.run([self.baton.binary, "--api", self.baton.settings["ListenAddress"], *words], timeout=LIMIT, check=True,
+                           stdout=subprocess.DEVNULL)
         self.settle()
         self.assertFalse({"replication-stopped", "gtid", "errant-transactions"} & {one["rule"] for one in self.problems()})
 

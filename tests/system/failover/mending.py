@@ -65,7 +65,7 @@ class ClosedByItsConfiguration(Scenario):
         self.ends_otherwise = "the master was made read-only by hand"
         self.command("set-read-only", "-i", self.sb.master.address)
         found = self.wait_finding("n1", lambda one: one["evidence"]["gate"]["gate"] == "no-candidate", "it says why")
-        self.assertIn("set-writeable -i", found["evidence"]["gate"]["why"])
+        self.assertIn("baton set-writeable", found["evidence"]["gate"]["why"])
         self.assertFalse(servers.writeable(self.sb.master))
 
 

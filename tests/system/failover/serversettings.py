@@ -162,7 +162,7 @@ class WithoutAutoPosition(ThreeServers):
 
     def test_the_advice_after_a_refused_failover_works(self):
         self.sb.fault("n1", "kill9")
-        self.wait_finding("n1", lambda one: f"recover -i {self.address('n1')}" in one["evidence"]["gate"]["why"], "no advice")
+        self.wait_finding("n1", lambda one: f"`baton recover {self.address('n1')}`" in one["evidence"]["gate"]["why"], "no advice")
         self.command("recover", "-i", self.address("n1"))
         self.assertEqual([servers.writeable(node) for node in self.sb.nodes[1:]], [True, False])
 

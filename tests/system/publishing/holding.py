@@ -89,7 +89,8 @@ class HoldingSessions(Held):
 
         with contextlib.closing(self.proxysql.session()) as pinned:
             pinned.execute("SET @pinned = 1")
-            self.wait(lambda: f"may not drain: {WRITER}@" in str(self.plan()["warnings"]), LIMIT, "the preview does not name the session")
+            self.wait(lambda: f"may not finish in time: {WRITER}@" in str(self.plan()["warnings"]), LIMIT,
+                      "the preview does not name the session")
             self.assertIn(f"{WRITER}@", self.refused(AUTO, "n1", "n2"))
             self.baton.restart(HoldTrafficTimeoutAction="kill")
             self.wait(lambda: "hold-traffic" in self.kinds(self.plan()), LIMIT, "the plan does not hold traffic")

@@ -239,7 +239,7 @@ class FollowingAdvice(WithVerbs):
         self.await_ok()
         master = self.sb.master
         self.baton.get(f"fence/{master.host}/{master.port}", timeout=LIMIT)
-        self.await_output(f"The cluster is fenced.*unfence -i {master.address}", "explain", "shop")
+        self.await_output(f"The cluster is fenced.*baton unfence {master.address}", "explain", "shop")
         self.baton.get(f"unfence/{master.host}/{master.port}", timeout=LIMIT)
         self.await_ok()
 

@@ -160,7 +160,7 @@ private Q_SLOTS:
         scope.uid = recovery.uid;
         QVERIFY(RecoveryTable(site.backend.db()).acknowledge(scope, u"ops"_s, u"seen"_s, site.clock.wall()).ok());
         node.tick();
-        QCOMPARE(node.alerts().mid(1), QStringList{u"resolved unacknowledged recovery of m:3306"_s});
+        QCOMPARE(node.alerts().mid(1), QStringList{u"resolved unhandled recovery of m:3306"_s});
     }
 
     void aRecoveryThatHasLostTransactionsIsCritical()

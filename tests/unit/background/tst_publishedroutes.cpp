@@ -340,7 +340,7 @@ private Q_SLOTS:
         site.tick();
         QCOMPARE(
             site.reports(),
-            u"proxy: denied\nstore: it is left as it is, because both a:3306 and b:3306 may accept writes. Once only the right master is writable, run submit-masters-to-kv-stores -alias main"_s);
+            u"proxy: denied\nstore: it is left as it is, because both a:3306 and b:3306 may accept writes. Once only the right master is writable, run `baton submit-masters-to-kv-stores main`"_s);
         QCOMPARE(site.publisher.publishing().destinations.size(), 2);
         site.leads = false;
         QCOMPARE(site.reports(), QString());

@@ -173,7 +173,7 @@ private Q_SLOTS:
         fleet.replica(QStringLiteral("a"));
         const Finding finding = analyze(fleet.cluster(), {}, at(2s)).value(0);
         QCOMPARE(finding.description,
-                 QStringLiteral("No server is writable: m:3306 is read-only; set-writeable -i m:3306 ends that."));
+                 QStringLiteral("No server is writable: m:3306 is read-only; baton set-writeable m:3306 ends that."));
         const GateVerdict verdict = admit(finding, {}, {}, at(2s));
         QCOMPARE(verdict.why, QStringLiteral("RecoverNonWriteableMaster is not set"));
     }

@@ -235,8 +235,8 @@ private Q_SLOTS:
         const auto change = [](const char *name, const std::function<void(Server &)> &what) -> Untidy {
             return [name = QString::fromLatin1(name), what](FleetBuilder &fleet) { fleet.find(name).with(what); };
         };
-        row("a stranger", "relocate x a", "discover -i x:3306", tidy);
-        row("below a stranger", "relocate a1 x", "discover -i x:3306", tidy);
+        row("a stranger", "relocate x a", "`baton discover x:3306`", tidy);
+        row("below a stranger", "relocate a1 x", "`baton discover x:3306`", tidy);
         row("below itself", "relocate a1 a1", "cannot replicate from itself", tidy);
         row("a master", "relocate m a", "has no master", tidy);
         row("a ring", "relocate a a1", "that would be a replication loop", tidy);
@@ -248,8 +248,8 @@ private Q_SLOTS:
             change("a", [](Server &s) { s.instance.readOnly = false; }));
         row("not siblings", "move-below a1 b1", "are not siblings", tidy);
         row("up to another place", "move-up a1 b",
-            "move-up goes to m:3306, not to b:3306; for that: relocate -i a1:3306 -d b:3306", tidy);
-        row("nobody, to a stranger", "relocate-replicas a1 x", "discover -i x:3306", tidy);
+            "move-up goes to m:3306, not to b:3306; for that: `baton relocate a1:3306 --to b:3306`", tidy);
+        row("nobody, to a stranger", "relocate-replicas a1 x", "`baton discover x:3306`", tidy);
         row("a bad pattern", "relocate-replicas a b /(/", "not a regular expression", tidy);
         row("without a destination", "relocate a1", "needs a destination", tidy);
         row("not detached", "reattach-replica-master-host a1", "is not detached", tidy);

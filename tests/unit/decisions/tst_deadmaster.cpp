@@ -147,7 +147,7 @@ private Q_SLOTS:
         FleetBuilder fleet;
         build(fleet);
         fleet.find(m).with([](Server &one) { one.marks.tags.insert(kFenceTag.toString(), QStringLiteral("jane")); });
-        refuses(planned(fleet), QStringLiteral("end that first: unfence -i m:3306"));
+        refuses(planned(fleet), QStringLiteral("end that first: `baton unfence m:3306`"));
     }
 
     void noMoreIsLostThanIsAllowed()
@@ -162,7 +162,7 @@ private Q_SLOTS:
         refuses(planned(fleet, policy),
                 QStringLiteral(
                     "would lose at least 3 transactions, more than MaxLostTransactions allows (2). To accept it: "
-                    "recover -i m:3306"));
+                    "`baton recover m:3306`"));
     }
 
     /// With semi-sync, the last acknowledged writes are on as many replicas as the master waited for.
@@ -246,7 +246,7 @@ private Q_SLOTS:
         refuses(planned(fleet), QStringLiteral("the restart of a:3306, b:3306 may have discarded the relay log"));
         seen(b, 1000, true);
         fleet.find(b).fails();
-        refuses(planned(fleet), QStringLiteral("or accept the loss: recover -i m:3306"));
+        refuses(planned(fleet), QStringLiteral("or accept the loss: `baton recover m:3306`"));
 
         FailoverTerms accepted, fetched;
         accepted.acceptsLoss = true;
@@ -276,7 +276,7 @@ private Q_SLOTS:
                      QStringLiteral("Pre-failover hooks: run-hooks PreFailoverProcesses"),
                      QStringLiteral("Stop IO threads and fence: stop-receiver a, stop-receiver b, fence m"),
                      QStringLiteral("Check again: checkpoint"),
-                     QStringLiteral("Drain?: drain a"),
+                     QStringLiteral("Apply the relay log?: drain a"),
                      QStringLiteral("Stop the new master's replication?: stop-replication a"),
                      QStringLiteral("Promote!?: set-writeable a"),
                      QStringLiteral("Re-attach?: reset-replication a, point-to b -> a"),
@@ -351,7 +351,7 @@ private Q_SLOTS:
         build(fleet);
         const Result<Plan> whole = planned(fleet, {}, PlanPhase::Whole);
         const Result<Plan> rest = planned(fleet);
-        QCOMPARE(stagesOf(*rest).first(), QStringLiteral("Drain: drain a"));
+        QCOMPARE(stagesOf(*rest).first(), QStringLiteral("Apply the relay log: drain a"));
         QCOMPARE(stagesOf(*whole).size(), stagesOf(*rest).size() + 3);
         QVERIFY(!rest->stages.last().forecast);
     }
@@ -382,7 +382,7 @@ private Q_SLOTS:
         const Result<Plan> plan = planned(fleet);
         QVERIFY(plan.ok());
         QCOMPARE(stagesOf(*plan).mid(0, 5),
-                 (QStringList{QStringLiteral("Drain: drain a, drain b"),
+                 (QStringList{QStringLiteral("Apply the relay log: drain a, drain b"),
                               QStringLiteral("Fetch what the new master lacks: fetch a -> b"),
                               QStringLiteral("Stop the new master's replication: stop-replication a"),
                               QStringLiteral("Promote!: set-writeable a"),

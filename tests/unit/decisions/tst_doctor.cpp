@@ -312,7 +312,7 @@ private Q_SLOTS:
         p.fleet.master(u"m"_s);
         p.is('m').readOnly = true;
         QCOMPARE(outline(p.checks()), u"detached critical m"_s);
-        QVERIFY(p.checks().first().remedy.endsWith(u"baton -c rejoin -i m:3306"));
+        QVERIFY(p.checks().first().remedy.endsWith(u"baton rejoin m:3306"));
     }
 
     void aMasterThatHasLostTransactionsIsNotToldToAcceptWrites()

@@ -322,6 +322,14 @@ private Q_SLOTS:
         QVERIFY(request.admitted().open());
     }
 
+    void aRunningRecoveryIsNotSaidToLackEvidence()
+    {
+        Request r;
+        r.context.inProgress = true;
+        r.finding.evidence.verdict = EvidenceVerdict::Void;
+        QCOMPARE(toString(r.admitted().gate), toString(Gate::RecoveryInProgress));
+    }
+
     void theFirstClosedGateWins()
     {
         Request r;
@@ -329,6 +337,7 @@ private Q_SLOTS:
         r.context.blockingUid = QStringLiteral("7:ab");
         r.context.inProgress = true;
         QCOMPARE(toString(r.admitted().gate), toString(Gate::RecoveryInProgress));
+        r.context.inProgress = false;
         r.policy.failureConfirmation = 5s;
         QCOMPARE(toString(r.admitted().gate), toString(Gate::Confirming));
         r.finding.evidence.verdict = EvidenceVerdict::Void;
@@ -367,7 +376,7 @@ private Q_SLOTS:
         request.context.blockingUid = QStringLiteral("7:ab");
         request.context.blockLeft = 60s;
         QCOMPARE(request.admitted().retryIn, Duration(60s));
-        QVERIFY(request.admitted().remedy.contains(QStringLiteral("acknowledge")));
+        QVERIFY(request.admitted().remedy.contains(QStringLiteral("as handled")));
     }
 };
 

@@ -134,7 +134,7 @@ private Q_SLOTS:
                 QStringLiteral("a:3306 is the best replica and lacks 995 transactions that m:3306 had written 7 s"));
             refuses(plan, ServerBuilder::uuid(1) + QStringLiteral(":6-1000"));
             refuses(plan, QStringLiteral("error 1045: Access denied for user 'repl'"));
-            refuses(plan, QStringLiteral("recover -i m:3306"));
+            refuses(plan, QStringLiteral("`baton recover m:3306`"));
         }
         FailoverTerms terms;
         terms.acceptsLoss = true;

@@ -183,7 +183,7 @@ private Q_SLOTS:
         closed.isMeantSo = true;
         const Untidy asItIs = [](FleetBuilder &) {};
         refuses(opened(asItIs, kNow, replaced),
-                u"a:3306 took over from m:3306; let it replicate from that one: rejoin -i m:3306"_s);
+                u"a:3306 took over from m:3306; let it replicate from that one: `baton rejoin m:3306 --to a:3306`"_s);
         refuses(opened(asItIs, kNow, closed), u"m:3306 was made read-only on purpose (set-read-only)"_s);
     }
 

@@ -64,7 +64,7 @@ private Q_SLOTS:
         FleetBuilder fleet;
         die(fleet);
         fleet.find(m).gtids(upTo(103)).with([](Server &s) { s.observation.lastComplete = kNever; });
-        refuses(planned(fleet), u"accept the loss: recover -i m:3306"_s);
+        refuses(planned(fleet), u"accept the loss: `baton recover m:3306`"_s);
         const Result<Plan> plan = ordered(fleet, kRecoverCommand);
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
         QCOMPARE(plan->knownLoss, 3);

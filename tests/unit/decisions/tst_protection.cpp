@@ -120,7 +120,7 @@ private Q_SLOTS:
             QVERIFY2((statement[u"outcome"] == u"lossless"_s) == isProtected, one.state);
             QVERIFY2((statement[u"level"] == u"ok"_s) == isProtected, one.state);
             QVERIFY2(!one.blocksFailover || statement[u"outcome"] == u"blocked"_s, one.state);
-            QVERIFY2(!QJsonDocument(statement).toJson().contains("recover -i"), one.state);
+            QVERIFY2(!QJsonDocument(statement).toJson().contains("baton recover"), one.state);
         }
     }
 

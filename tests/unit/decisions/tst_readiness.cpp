@@ -141,7 +141,7 @@ private Q_SLOTS:
         Day day;
         QVERIFY(!toText(*day.readiness()).contains(u"No server is writable"_s));
         day.fleet.find(m).with([](Server &one) { one.instance.readOnly = true; });
-        QVERIFY(toText(*day.readiness()).endsWith(u"m:3306 is read-only; set-writeable -i m:3306 ends that."_s));
+        QVERIFY(toText(*day.readiness()).endsWith(u"m:3306 is read-only; `baton set-writeable m:3306` ends that."_s));
     }
 
     /// Servers are probed at different moments: a few missing transactions must not change the named successor every second.

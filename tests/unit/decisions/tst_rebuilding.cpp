@@ -152,7 +152,7 @@ private Q_SLOTS:
             s.marks.tags.insert(kSkippedTag.toString(), kUnfinishedRebuild.toString());
         });
         refuses(planChange(fleet(halfCopied, none), {u"reattach-replica-master-host"_s, keyOf(m)}, Policy()),
-                u"its rebuild has not finished. Repeat it: rebuild -i m:3306"_s);
+                u"its rebuild has not finished. Repeat it: `baton rebuild m:3306`"_s);
     }
 
     void noCloneBeginsFromADonorWhoseCommitsWaitForIt()
@@ -186,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(plan->knownLoss, 0);
         QCOMPARE(plan->warnings,
                  QStringList{u"m:3306 has no transaction that a:3306 lacks. Unless its rows differ, or the binary "
-                             "logs that it needs are gone, a rejoin is enough: rejoin -i m:3306 -d a:3306"_s});
+                             "logs that it needs are gone, a rejoin is enough: `baton rejoin m:3306 --to a:3306`"_s});
     }
 
     void whereThereAreHooksTheyDoIt()

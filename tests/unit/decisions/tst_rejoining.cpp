@@ -198,7 +198,7 @@ private Q_SLOTS:
     void whoWantsToMoveItIsToldOfIt()
     {
         refuses(planChange(fleet([](FleetBuilder &) {}), {u"relocate"_s, keyOf(m), keyOf(a)}, Policy()),
-                u"to let it replicate from a:3306: rejoin -i m:3306 -d a:3306"_s);
+                u"to let it replicate from a:3306: `baton rejoin m:3306 --to a:3306`"_s);
     }
 
     void itsSuccessorIsADestination()

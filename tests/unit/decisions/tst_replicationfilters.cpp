@@ -45,7 +45,7 @@ private Q_SLOTS:
         FleetBuilder fleet;
         build(fleet, QString());
         const Result<Plan> refused = switchover(fleet, kSwitchAutoCommand);
-        QVERIFY(!refused.ok() && refused.error().message.endsWith(u"force-master-takeover -i m:3306 -d a:3306"));
+        QVERIFY(!refused.ok() && refused.error().message.endsWith(u"`baton force-master-takeover m:3306 --to a:3306`"));
         const Result<Plan> forced = switchover(fleet, kForceTakeoverCommand);
         QVERIFY(forced.ok() && forced->warnings.contains(forced->unknownLoss.value_or(QString())));
     }

@@ -310,7 +310,7 @@ private Q_SLOTS:
         snapshot.clusters.insert(cluster.name, std::make_shared<const Cluster>(cluster));
         const Result<Plan> plan = planChange(snapshot, {u"set-writeable"_s, keyOf(a)}, Policy());
         if (refused)
-            scenario::refuses(plan, u"switch over to it: graceful-master-takeover-auto -i m:3306 -d a:3306"_s);
+            scenario::refuses(plan, u"switch over to it: `baton graceful-master-takeover-auto m:3306 --to a:3306`"_s);
         QCOMPARE(plan.ok(), !refused);
     }
 
@@ -324,7 +324,7 @@ private Q_SLOTS:
         cluster.formerNames = {keyOf(a).toString()};
         snapshot.clusters.insert(cluster.name, std::make_shared<const Cluster>(cluster));
         scenario::refuses(planChange(snapshot, {u"set-writeable"_s, keyOf(a)}, Policy()),
-                          u"To replace m:3306: recover -i m:3306"_s);
+                          u"To replace m:3306: `baton recover m:3306`"_s);
     }
 
     /// The snapshot is a moment old: the cluster still has the name of `a`, which follows `m` by now.

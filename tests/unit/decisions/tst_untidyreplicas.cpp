@@ -110,7 +110,7 @@ private Q_SLOTS:
         fleet.find(b).fails();
         const Result<Plan> losing = planDeadMaster(fleet.cluster(), keyOf(m), {}, PlanPhase::AfterCheckpoint, terms);
         QVERIFY(losing.ok());
-        QVERIFY(losing->warnings.join(u" ").contains(u"delay-replication -i b:3306 -duration 3600s"));
+        QVERIFY(losing->warnings.join(u" ").contains(u"`baton delay-replication b:3306 --duration 3600s`"));
     }
 
     /// With GTID, MariaDB deletes the relay log when the receiver is restarted while the applier is stopped.

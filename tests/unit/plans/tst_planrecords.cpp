@@ -141,7 +141,7 @@ private Q_SLOTS:
         QVERIFY(s.ofMaster().revision > revision);
         s.record.successor = key("b");
         QCOMPARE(s.before(Attach, "a", {}, key("m")),
-                 u"refused: m:3306 has been replaced by b:3306; run: rejoin -i a:3306 -d b:3306");
+                 u"refused: m:3306 has been replaced by b:3306; run: `baton rejoin a:3306 --to b:3306`");
         QCOMPARE(s.before(Attach, "a", {}, key("b")), u"");
     }
 

@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/api/wholecommands.h"
 #include "server/config/keys/settingsrows.h"
 #include "server/publishing/eventtext.h"
 #include "server/publishing/webhookformats.h"
@@ -25,7 +24,6 @@ private Q_SLOTS:
     void aFailoverStatesItsLossOnlyAsFarAsItIsProven();
     void usersTextMentionsNobodyAndFitsTheLimits();
     void anAlertEndsWithItsRunbookAndCommandHoweverLongItIs();
-    void commandsCanBePasted();
     void slackGetsOneLineWithALink();
     void pagerDutyResolvesWhatItTriggered();
     void dingTalkAndFeishuAreSigned();
@@ -150,7 +148,7 @@ void TstWebhookFormats::aFailoverStatesItsLossOnlyAsFarAsItIsProven()
     };
     QCOMPARE(textWith(R"("successful": true, "lostTransactions": 0, "unknownLoss": "", "lostReplicas": ["c:1"])"),
              u"Failover from a:1 to b:1 (DeadMaster). No transaction was lost. Lost replicas: c:1. Repair the old "
-             "master, and acknowledge the recovery. Run: baton explain a:1"_s);
+             "master, and mark the recovery as handled. Run: baton explain a:1"_s);
     QVERIFY(textWith(R"("successful": true, "lostTransactions": 0, "unknownLoss": "no semi-sync")")
                 .contains(u"Transactions lost: unknown (no semi-sync)."));
     QVERIFY(textWith(R"("successful": true, "lostTransactions": 2, "unknownLoss": "x")").contains(u"at least 2"));
@@ -198,13 +196,6 @@ void TstWebhookFormats::anAlertEndsWithItsRunbookAndCommandHoweverLongItIs()
         const QString chat = requestFor(R"("Format": "wecom")", event).body[u"text"][u"content"].toString();
         QVERIFY2(chat.endsWith(u"/db1/3306 Run: baton explain shop"), qPrintable(chat));
     }
-}
-
-void TstWebhookFormats::commandsCanBePasted()
-{
-    const QString whole = u"baton rebuild a:1; or orchestrator-client -c rejoin -i a:1 -d b:1, baton doctor -i a:1"_s;
-    QCOMPARE(withWholeCommands(u"rebuild -i a:1; or rejoin -i a:1 -d b:1, baton doctor -i a:1"_s), whole);
-    QCOMPARE(withWholeCommands(whole), whole);
 }
 
 void TstWebhookFormats::slackGetsOneLineWithALink()

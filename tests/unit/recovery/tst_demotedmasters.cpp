@@ -216,7 +216,7 @@ private Q_SLOTS:
         QCOMPARE(room.monitor.findings({}).size(), 1);
         const FindingView found = room.monitor.findings({}).first();
         QCOMPARE(toString(found.finding.code), QStringLiteral("WriteableReplica"));
-        QVERIFY(found.gate.remedy.contains(QStringLiteral("set-read-only -i r2:3306")));
+        QVERIFY(found.gate.remedy.contains(QStringLiteral("`baton set-read-only r2:3306`")));
     }
 
     void oneInAFencedClusterUntilTheFenceEnds()

@@ -149,7 +149,7 @@ private Q_SLOTS:
             plan.stages << town.one(StepKind::ResetReplication, "b", nullptr, OnFailure::Continue);
             const Execution end = town.hand.execute(plan);
             QVERIFY(end.successful);
-            QCOMPARE(end.errors.join(u' ').contains(u"reset-replica -i b:3306"), refusals > 1);
+            QCOMPARE(end.errors.join(u' ').contains(u"`baton reset-replica b:3306`"), refusals > 1);
             QCOMPARE(town.servers.state(u"b"_s).link.exists(), refusals > 1);
         }
     }
@@ -238,7 +238,8 @@ private Q_SLOTS:
             const Execution end =
                 town.hand.execute(planOf({town.one(closing, "a", "b"), stage({hooksStep(9, "Veto")})}));
             QVERIFY(!end.successful && !end.undone);
-            QVERIFY2(end.errors.join(u' ').contains(u"set-writeable -i a:3306"), qPrintable(end.errors.join(u'\n')));
+            QVERIFY2(end.errors.join(u' ').contains(u"`baton set-writeable a:3306`"),
+                     qPrintable(end.errors.join(u'\n')));
         }
     }
 

@@ -194,7 +194,7 @@ private Q_SLOTS:
         QCOMPARE(shop.service->make(u"set-read-only"_s, u"b"_s), QString());
         QCOMPARE(shop.pictureAfter(90s), u"a b c<a"_s);
         const QString said = shop.service->described();
-        QVERIFY2(said.contains(u"To make it the master: set-writeable -i b:3306"), qPrintable(said));
+        QVERIFY2(said.contains(u"To make it the master: `baton set-writeable b:3306`"), qPrintable(said));
         QCOMPARE(shop.service->make(u"set-writeable"_s, u"b"_s), QString());
         shop.world.servers.kill(u"a"_s);
         QCOMPARE(shop.pictureAfter(30s), u"b* c<b"_s);

@@ -462,7 +462,7 @@ private Q_SLOTS:
             const ChangeEnd end =
                 service.changes.carryOut({u"graceful-master-takeover-auto"_s, {u"a"_s, 3306}, {u"b"_s, 3306}});
             QVERIFY2(end.status.ok(), qPrintable(end.errors.join(u'\n')));
-            QCOMPARE(end.errors.join(u' ').contains(u"reset-replica -i b:3306"), refusals > 1);
+            QCOMPARE(end.errors.join(u' ').contains(u"`baton reset-replica b:3306`"), refusals > 1);
             QCOMPARE(service.servers.picture(), refusals > 1 ? u"a<b (b*<a)"_s : u"a<b b*"_s);
         }
     }
@@ -502,7 +502,7 @@ private Q_SLOTS:
         service.servers.interrupt(statement, interruption);
         const QString error = command.isEmpty() ? QString() : service.make(command, u"a"_s, u"b"_s);
         // Whether its successor takes writes is not known: the error says what to do once it does not.
-        if (error.contains(u"set-writeable -i a:3306"_s))
+        if (error.contains(u"`baton set-writeable a:3306`"_s))
             (void)service.until(
                 [&] { return service.isQuiet() || service.make(u"set-writeable"_s, u"a"_s).isEmpty(); });
         // It was attached, and its replication was not started: that is left to people, who are told. They wait for a master.
@@ -512,7 +512,7 @@ private Q_SLOTS:
                 return service.isQuiet() || (hasMaster && service.make(u"start-replica"_s, u"a"_s).isEmpty());
             });
         // The same for a replica in a failover, whose record names the command.
-        static const QRegularExpression kRemedy(u"start-replica -i (\\w):3306"_s);
+        static const QRegularExpression kRemedy(u"baton start-replica (\\w):3306"_s);
         (void)service.until([&] {
             const QRegularExpressionMatch named = kRemedy.match(service.recorded().value(0).errors.join(u' '));
             return service.isQuiet()

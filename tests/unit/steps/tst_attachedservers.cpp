@@ -195,13 +195,12 @@ private Q_SLOTS:
     /// Without GTIDs it goes on from the place at which its successor took over, or not at all.
     void withoutGtidsTheKnownPlaceIsUsed()
     {
-        if (flavorOfRun() == Flavor::MariaDB)
-            return; // it always has them
+        BATON_ONLY_IF(flavorOfRun() != Flavor::MariaDB, "MariaDB always has GTIDs");
         Attaching stage;
         for (const QString &host : {u"a"_s, u"b"_s, u"d"_s})
             stage.fleet.with(host, [](MemoryServer &server) { server.says[u"gtid_mode"_s] = u"OFF"_s; });
         const StepOutcome refused = stage.runLast();
-        QVERIFY2(!refused.status.ok() && refused.text.contains(u"rebuild -i d:3306"), qPrintable(refused.text));
+        QVERIFY2(!refused.status.ok() && refused.text.contains(u"`baton rebuild d:3306`"), qPrintable(refused.text));
         stage.options.promotedAt = {u"binlog.000001"_s, 104};
         const StepOutcome attached = stage.runLast();
         QVERIFY2(attached.status.ok(), qPrintable(attached.text));
@@ -218,7 +217,7 @@ private Q_SLOTS:
             a.log.clear();
         });
         const StepOutcome attached = stage.runLast();
-        QVERIFY2(attached.text.contains(u"rebuild it: rebuild -i d:3306"), qPrintable(attached.text));
+        QVERIFY2(attached.text.contains(u"rebuild it: `baton rebuild d:3306`"), qPrintable(attached.text));
     }
 
     /// MySQL 9 would insist on it. Old versions do not tell.

@@ -116,7 +116,8 @@ private Q_SLOTS:
     {
         const Instance old = serverAs(u"old"_s, 1, withoutGtid);
         Entrance to = entrance(withoutGtid);
-        QVERIFY2(said(attachmentOf(old, to)).contains(u"rebuild -i old:3306"), qPrintable(said(attachmentOf(old, to))));
+        QVERIFY2(said(attachmentOf(old, to)).contains(u"`baton rebuild old:3306`"),
+                 qPrintable(said(attachmentOf(old, to))));
         to.place = {u"bin.000007"_s, 120};
         QVERIFY2(said(attachmentOf(old, to)).contains(u"SOURCE_LOG_FILE='bin.000007', SOURCE_LOG_POS=120"),
                  qPrintable(said(attachmentOf(old, to))));

@@ -150,7 +150,7 @@ private Q_SLOTS:
         town.lookAround();
         const QString wrong = town.make(u"start-replica"_s, u"b"_s);
         QVERIFY2(wrong.contains(u"the SQL thread of b:3306 has stopped again: ")
-                     && wrong.contains(u"skip-query -i b:3306"),
+                     && wrong.contains(u"`baton skip-query b:3306`"),
                  qPrintable(wrong));
     }
 
@@ -209,7 +209,7 @@ private Q_SLOTS:
         fleet.servers.insert(locked.key(), std::make_shared<const Server>(locked));
         town.known.set(std::make_shared<const FleetSnapshot>(fleet));
         const Result<Plan> plan = town.changes.preview({u"relocate"_s, {u"c"_s, 3306}, {u"b"_s, 3306}});
-        QVERIFY(plan.ok() && plan->warnings.join(u" ").contains(u"end-maintenance -i c:3306"));
+        QVERIFY(plan.ok() && plan->warnings.join(u" ").contains(u"`baton end-maintenance c:3306`"));
     }
 
     /// Another tool moves `c` after the plan was made, and before it is carried out.

@@ -94,7 +94,7 @@ private Q_SLOTS:
         StandingHistory history;
         history.unacknowledged = {{{QStringLiteral("db9"), 3309}, {}, {}, 32}};
         QCOMPARE(summaryOf(told(), history),
-                 u"The failover from db9:3309 has lost at least 32 transactions, and nobody has acknowledged it.");
+                 u"The failover from db9:3309 has lost at least 32 transactions, and nobody has marked it as handled.");
         readiness.protection = {DurabilityPolicy::Lossless, DurabilityPolicy::Lossless, ProtectionState::Alone};
         QVERIFY(summaryOf(told()).startsWith(u"The cluster is not protected: "));
         QVERIFY(explanationText(told(), {}, m_clock.now()).contains(u"\nDurability\n  The cluster is alone"));
@@ -345,7 +345,7 @@ private Q_SLOTS:
              "    evidence: master-dead, 1 of 1 replicas testifies", "  Leader: ok",
              "  Not in downtime: NO, downtimed: Because.",
              "  No recent recovery: NO, anti-flapping: recovery 17:a blocks another one of cluster db1:3301 for 1 min 30 s (RecoveryPeriodBlockSeconds) "
-             "(remedy: acknowledge that recovery, or force this one)",
+             "(remedy: mark that recovery as handled, or force this one)",
              "  2026-03-01 12:00:00  db9:3309  DeadMaster, promoted db1:3301",
              "  2026-03-01 12:00:00  db1:3301  DeadMaster", "  2026-03-01 12:00:00  db2:3302  end-downtime: by: ops"})
             QVERIFY2(lines.contains(QString::fromLatin1(line)), qPrintable(lines.join(u'\n')));

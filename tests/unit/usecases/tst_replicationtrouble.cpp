@@ -17,6 +17,27 @@ class TstReplicationTrouble : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    /// Starting or rebuilding the replica can delete its relay log.
+    void nothingIsAdvisedThatDeletesTheOnlyCopyOfACommit()
+    {
+        for (const bool isSourceDown : {false, true}) {
+            FleetBuilder fleet;
+            fleet.master(u"m"_s);
+            Replication &link = fleet.replica(u"r1"_s).server().instance.replication;
+            link.ioThread = link.sqlThread = ThreadState::Stopped;
+            link.lastSqlErrno = 1062;
+            link.lastSqlError = u"Duplicate entry"_s;
+            if (isSourceDown)
+                fleet.find(u"m"_s).fails();
+            const auto cluster = std::make_shared<Cluster>(fleet.cluster());
+            const Explanation told{false, cluster->find({u"r1"_s, 3306}), cluster, {}, {}};
+            const QString advice = nextStepLines(nextStepsJson(assess(told, OpenItems())).at(0)).join(u' ');
+            QVERIFY2(advice.contains(u"Duplicate entry"), qPrintable(advice));
+            QCOMPARE(advice.contains(u"baton start-replica"), !isSourceDown);
+            QCOMPARE(advice.contains(u"baton rebuild"), !isSourceDown);
+        }
+    }
+
     void theCommandThatMendsItIsNamed_data()
     {
         QTest::addColumn<LinkEdit>("change");
@@ -40,7 +61,7 @@ private Q_SLOTS:
             u"error connecting to master (error 2003)"_s, u"tries again by itself"_s);
         row("it lacks the master's key",
             receiver(ThreadState::Other, 2061, u"Authentication requires secure connection."_s), u"(error 2061)"_s,
-            u"baton start-replica -i r1:3306"_s);
+            u"baton start-replica r1:3306"_s);
         row("the master has purged what it needs",
             receiver(ThreadState::Stopped, 13114, u"Got fatal error 1236 from source"_s), u"stopped receiving"_s,
             u"baton rebuild r1:3306"_s);
@@ -57,7 +78,7 @@ private Q_SLOTS:
             u"Duplicate entry (error 1062)"_s, u"baton rebuild r1:3306"_s);
         row(
             "it is detached", [](Replication &link) { link.master.host = u"//m"_s; }, u"is detached"_s,
-            u"baton reattach-replica -i r1:3306"_s);
+            u"baton reattach-replica r1:3306"_s);
     }
     void theCommandThatMendsItIsNamed()
     {
