@@ -191,6 +191,8 @@ GateVerdict fenceGate(const Question &q)
 
 GateVerdict evidenceGate(const Question &q)
 {
+    if (q.context.inProgress) // the recovery stops the IO threads that gave the evidence
+        return {};
     if (!needsEvidence(q))
         return patienceGate(q);
     const Evidence &evidence = q.finding.evidence;
