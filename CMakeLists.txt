@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 cmake_minimum_required(VERSION 4.4)
-project(baton VERSION 0.11.0 LANGUAGES C CXX)
+project(baton VERSION 0.12.0 LANGUAGES C CXX)
 
 set(BATON_SANITIZE "" CACHE STRING "Sanitizers to build with: address, thread or fuzzer (clang); empty for none")
 option(BATON_WERROR "Treat warnings as errors" OFF)

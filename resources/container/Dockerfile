@@ -27,7 +27,7 @@ RUN ./dev package --archive \
 FROM ${BASE}
 LABEL org.opencontainers.image.title=Baton \
       org.opencontainers.image.description="Automatic failover for MySQL and MariaDB replication" \
-      org.opencontainers.image.version=0.11.0 \
+      org.opencontainers.image.version=0.12.0 \
       org.opencontainers.image.licenses=GPL-3.0-or-later
 # tini reaps what hooks leave behind. curl and jq serve the health check, hooks and the scripts of Kubernetes operators.
 # The paths with "orchestrator" are those of its own image. Percona's operator fills in a copy of orc-topology.cnf.
