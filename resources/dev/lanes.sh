@@ -162,7 +162,7 @@ run_lanes() {
     run_lane "$lane"
     mapfile -t late < <(sed -n "s/^passed only alone: /LATE    $lane: /p" "build/lanes/$lane.log" 2>/dev/null)
     all_late+=("${late[@]}")
-    mapfile -t -O ${#all_skipped[@]} all_skipped < <(sed -nE "s/^(skipped|[0-9]+: SKIP   :) /SKIPPED $lane: /p" "build/lanes/$lane.log" 2>/dev/null)
+    mapfile -t -O ${#all_skipped[@]} all_skipped < <(sed -nE "s/^(skipped|[0-9]+: SKIP   :) /SKIPPED $lane: /p; s/^[0-9]+: N\/A +: /N\/A     $lane: /p" "build/lanes/$lane.log" 2>/dev/null)
     state=passed
     if [ -n "$why" ]; then
       state=skipped
