@@ -5,6 +5,7 @@
 #include "model/api/commandspec.h"
 #include "model/text/nearestword.h"
 #include "server/cli/output/manual.h"
+#include "server/client/clientcommands.h"
 #include "server/mysql/grants.h"
 
 #include <unistd.h>
@@ -116,14 +117,6 @@ static QString flagsOf(const CommandSpec &spec)
     return text + u"  Example: "_s + example + u'\n';
 }
 
-const CommandSpec *findHttpOnlyCommand(const QString &name)
-{
-    const auto found = std::ranges::find_if(commandSpecs(), [&name](const CommandSpec &spec) {
-        return !spec.isLocal() && spec.word.kind == CommandSpec::Word::Kind::None && spec.names().contains(name);
-    });
-    return found == commandSpecs().end() ? nullptr : &*found;
-}
-
 QStringList ownWords()
 {
     QStringList words;
@@ -136,7 +129,7 @@ QStringList ownWords()
 
 bool hasHelp(const QString &topic)
 {
-    return ownWords().contains(topic) || findCommand(topic) || findHttpOnlyCommand(topic);
+    return ownWords().contains(topic) || findCommand(topic) || findClientCommand(topic);
 }
 
 int runHelp(const QString &topic, const Streams &streams)
@@ -168,7 +161,7 @@ int runHelp(const QString &topic, const Streams &streams)
         streams.out << flagsOf(*spec);
         if (*spec->synonyms)
             streams.out << u"  Also called: "_s << QString::fromLatin1(spec->synonyms) << u'\n';
-    } else if (const CommandSpec *remote = findHttpOnlyCommand(topic)) {
+    } else if (const CommandSpec *remote = findClientCommand(topic)) {
         streams.out << u"  %1.\n  Asks the running service; `baton --api URL -h` explains the flags.\n"_s.arg(
             QString::fromLatin1(remote->summary));
     }
