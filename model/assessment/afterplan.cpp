@@ -5,6 +5,7 @@
 #include "model/durability/lastcommit.h"
 #include "model/durability/masterchange.h"
 #include "model/membership/relatives.h"
+#include "model/planning/repair/leftovers.h"
 #include <algorithm>
 
 namespace baton {
@@ -45,6 +46,10 @@ void follow(Instance &replica, const Instance &source, const Step &step)
 void applyToServer(const Step &step, const Instance &other, Server &server)
 {
     using enum StepKind;
+    if (ServerRecord record = *server.marks.record; record.repair) {
+        record.repair = withoutOverridden(*record.repair, {step});
+        server.marks.record = SharedRecord(record);
+    }
     Instance &is = server.instance;
     // clang-format off
     switch (step.kind) {

@@ -47,8 +47,14 @@ QStringList MemoryLife::wrongVerdicts(const Seen &seen) const
     if (!fault.isEmpty() && problems.isEmpty())
         wrong << u"the state is OK, although "_s + fault;
     const bool isWhole = seen.followers().size() + 1 == m_world.hosts.size() && !hasBlockers();
+    // A repair does not move a replica that has transactions which the master lacks.
+    const auto waitsForErrant = [&seen](const ClusterProblem &problem) {
+        const auto server = seen.servers.find(problem.servers.value(0).host);
+        return problem.what.code() == u"repair-pending" && server != seen.servers.end()
+            && !seen.servers.at(seen.master).executed.contains(server->second.executed);
+    };
     for (const ClusterProblem &problem : std::as_const(problems)) {
-        if (isWhole && !needsNoFault(problem))
+        if (isWhole && !needsNoFault(problem) && !waitsForErrant(problem))
             wrong << u"all servers replicate, and Baton says (%1): %2"_s.arg(problem.what.code(),
                                                                              toSentence(problem.what));
         for (const AdvisedCommand &command :
