@@ -78,7 +78,10 @@ std::optional<ClusterProblem> replicationProblem(const Cluster &cluster, const S
     // The problem of a source that is down stands for its replicas, unless a downtime has taken that off the list.
     const bool isAtSource =
         source && !source->observation.valid() && (source == cluster.master() || !hasOwnDowntime(source->marks));
-    if (!replica.observation.valid() || threadRepairOf(replica) || (isAtSource && !hasSqlError))
+    const PendingRepair *repair = threadRepairOf(replica);
+    const bool isRepaired =
+        repair && (repair->startsIoThread || repair->startsSqlThread || repair->source != link.master);
+    if (!replica.observation.valid() || isRepaired || (isAtSource && !hasSqlError))
         return std::nullopt;
     const Phrase trouble = replicationTrouble(replica);
     if (trouble.isEmpty())

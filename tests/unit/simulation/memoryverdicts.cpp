@@ -144,8 +144,11 @@ QString MemoryLife::brokenPromise(const QStringList &before, const QStringList &
     };
     if (std::ranges::none_of(after, isUnforeseen) && std::ranges::none_of(added, isUnfounded))
         return {};
-    return u"the problems were [%1], the preview added [%2], and now they are [%3]"_s.arg(
-        before.join(u' '), added.join(u' '), after.join(u' '));
+    QStringList lines{u"the problems were [%1], the preview added [%2], and now they are [%3]"_s.arg(
+        before.join(u' '), added.join(u' '), after.join(u' '))};
+    for (const ClusterProblem &problem : problemsOfCluster())
+        lines << toSentence(problem.what);
+    return lines.join(u'\n');
 }
 
 QList<ClusterProblem> MemoryLife::problemsOfCluster() const
