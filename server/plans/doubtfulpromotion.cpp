@@ -79,6 +79,11 @@ std::optional<PlanRunner::Next> PlanRunner::settleDoubt(int index, const Ended &
         return mayHaveHappened ? std::optional(keepCandidate()) : std::nullopt;
     m_lessons.unable.insert(m_result.plan.successor, promotion.record.outcome);
     Result<Plan> again = m_delegate.planAgain(m_lessons);
+    // Planning has waited for the other replicas. If a network fault has ended meanwhile, the candidate responds too.
+    if (again.ok() && acceptsWritesAllTheSame({promotion})) {
+        readSuccessor();
+        return Next::Stage;
+    }
     const bool hasNoOther = !again.ok() && (isResumed || again.error().reason.code() == u"no-candidate");
     if (mayHaveHappened && hasNoOther && m_delegate.stillStands().ok())
         return keepCandidate();
