@@ -63,6 +63,27 @@ bool isSameProblem(const ClusterProblem &one, const Judged &before, const Cluste
         && (one.what.args().size() < 2 || one.what.args().last() == other.what.args().last());
 }
 
+bool keepsHealthyReplica(const Judged &judged)
+{
+    return std::ranges::any_of(judged.cluster->servers, [&judged](const ServerPtr &one) {
+        return one->observation.valid() && one->instance.isReplicating() && !isInDrain(*one)
+            && judged.assessment.servers.value(one->key()).problems.isEmpty();
+    });
+}
+
+/// A drain was called safe because a healthy replica stays.
+QList<ClusterProblem> endangeredDrains(const Judged &before, const Judged &after)
+{
+    const bool isWeaker = keepsHealthyReplica(before) && !keepsHealthyReplica(after);
+    QList<ClusterProblem> problems;
+    for (const ServerPtr &server : after.cluster->servers) {
+        if (isWeaker && drainPhaseOf(*server) == DrainPhase::Safe && !allowsUnprotected(*server))
+            problems.append(
+                {ClusterState::Warning, {u"drain-not-safe", {server->key().toString(), u"unsafe"_s}}, {server->key()}});
+    }
+    return problems;
+}
+
 Assessment addedProblems(const Plan &plan, const Judged &before, const Judged &after)
 {
     Assessment added;
@@ -89,6 +110,7 @@ Assessment addedProblems(const Plan &plan, const Judged &before, const Judged &a
                                    {u"below-drained", {move.server.toString(), move.to.toString()}},
                                    {move.server}});
     }
+    added.problems << endangeredDrains(before, after);
     std::ranges::stable_sort(added.problems, {}, &ClusterProblem::severity);
     // A loss comes first, because nothing repairs it.
     if (plan.knownLoss > 0)
