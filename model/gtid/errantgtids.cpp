@@ -62,6 +62,9 @@ QString errantOfMySql(const Server &before, const Server &after, const Server &m
     const QString masterUuid = master.instance.serverUuid;
     const GtidSet masters = missing.onlyUuid(masterUuid).subtracted(newerThan(*known, missing, masterUuid));
     GtidSet others = missing.withoutUuid(replica.serverUuid).withoutUuid(masterUuid);
+    // A source that lags has yet to apply what the servers above it have written.
+    for (const QString &uuid : master.ancestryUuid.split(u',', Qt::SkipEmptyParts))
+        others = others.subtracted(newerThan(*known, others, uuid));
     // Others become errant only if the replica had them at least a second before the master was probed.
     const Mono then = before.observation.lastComplete;
     if (then != kNever && master.observation.lastComplete >= then + 1s)

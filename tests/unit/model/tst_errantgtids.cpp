@@ -96,6 +96,15 @@ private Q_SLOTS:
         QCOMPARE(errantGtids(before, after, masterAt(QStringLiteral("m:1,x:1,r:1"), 14)), QString());
     }
 
+    void aReplicaMayBeAheadOfASourceThatLags()
+    {
+        const Server before = replicaAt(QStringLiteral("x:1-9"), 0), after = replicaAt(QStringLiteral("x:1-9"), 5);
+        Server source = masterAt(QStringLiteral("x:1-3:5-7"), 4);
+        QCOMPARE(errantGtids(before, after, source), gtids(QStringLiteral("x:4:8-9")));
+        source.ancestryUuid = gtids(QStringLiteral("x,m"));
+        QCOMPARE(errantGtids(before, after, source), gtids(QStringLiteral("x:4")));
+    }
+
     void aMasterJustDemotedIsNotBlamed()
     {
         Server before = replicaAt(QStringLiteral("r:1-9"), 10);
