@@ -4,6 +4,7 @@
 
 #include "model/gtid/divergence.h"
 #include "model/gtid/gtidset.h"
+#include "model/planning/changes/movemethods.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/skippedtransactions.h"
@@ -43,6 +44,7 @@ Status mayFollow(const Server &replica, const Server &master, bool wasReplaced)
 {
     if (isPartlyRebuilt(replica))
         return cannotPlan(u"skipped", QStringLiteral("%1"), {skippedText(replica)});
+    BATON_CHECK(answersNow(master)); // the backend does not keep all of its GTIDs
     const auto own = divergenceFrom({std::make_shared<const Server>(master)}, withRelayLogApplied(replica.instance));
     // MariaDB's positions do not name every transaction.
     const bool isProof = own && !replica.instance.version.isMariaDb();

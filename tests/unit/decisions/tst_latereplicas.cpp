@@ -75,6 +75,7 @@ private Q_SLOTS:
         QVERIFY(may(tidy, false) && may(tidy, true));
         QVERIFY(!may(more, false) && !may(more, true));
         QVERIFY(!may([](FleetBuilder &fleet) { fleet.find(c).gtids(upTo(90), upTo(101)); }, false));
+        QVERIFY(!may([](FleetBuilder &fleet) { fleet.find(a).fails(); }, false));
         QVERIFY(may(onMariaDb, false) && !may(onMariaDb, true));
     }
 };
