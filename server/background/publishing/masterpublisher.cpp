@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/publishing/masterpublisher.h"
 
+#include "model/membership/relatives.h"
 #include "server/core/log.h"
 
 namespace baton {
@@ -260,10 +261,11 @@ void MasterPublisher::followFleet(const FleetSnapshot &fleet, Wall decided)
 {
     const WriterClaims claims(fleet);
     Findings found;
-    // Every name follows the cluster that it leads into, also one that the cluster no longer has.
+    // Every name follows the cluster that it leads into, also one that the cluster no longer has, and also from an old master that
+    // stands apart.
     for (const QString &name : m_entries.keys()) {
-        if (const ClusterPtr home = fleet.clusterOf(fleet.keyOf(m_entries[name].value.master)))
-            followName(claims, *home, name, decided, found);
+        if (const ClusterPtr tree = fleet.clusterOf(fleet.keyOf(m_entries[name].value.master)))
+            followName(claims, *(name == tree->alias ? tree : homeOf(fleet, tree)), name, decided, found);
     }
     found.doubts.clear();
     for (const ClusterPtr &cluster : fleet.clusters) {
