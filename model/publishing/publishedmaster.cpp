@@ -3,6 +3,7 @@
 #include "model/publishing/publishedmaster.h"
 
 #include "model/membership/currentmaster.h"
+#include "model/membership/memberidentity.h"
 #include "model/topology/fleetquestions.h"
 
 #include <QRegularExpression>
@@ -124,7 +125,7 @@ WriterClaims::Verdict WriterClaims::judgeMove(const Cluster &cluster, const Serv
     const bool lives = before && (before->observation.valid() || before->observation.contact == Contact::Alive);
     if (lives && before->observation.lastComplete < since) // what is known of its read_only is older than the entry
         return {};
-    if (lives && !before->instance.readOnly)
+    if (lives && !before->instance.readOnly && !isStranger(cluster, *before))
         return twoClaimants(published, writer.key());
     const bool isMember = cluster.find(published) != nullptr;
     const QString &group = writer.instance.group.name;

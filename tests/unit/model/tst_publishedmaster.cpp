@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/membership/clusterrecord.h"
 #include "model/publishing/publishedmaster.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/testmain.h"
@@ -19,12 +20,14 @@ class TstPublishedMaster : public QObject
         ServerBuilder &successor = now.master(u"new"_s);
         ServerBuilder &replica = now.replica(u"r"_s);
         QStringList formerNames;
+        ClusterRecordPtr record;
         bool isOldKnown = true;
 
         FleetSnapshot fleet() const
         {
             Cluster led = now.cluster(), left = before.cluster();
             led.formerNames = formerNames;
+            led.record = record;
             left.alias = left.name;
             FleetSnapshot all = snapshotOf(led);
             if (isOldKnown) {
@@ -69,6 +72,18 @@ private Q_SLOTS:
         QCOMPARE(dead.verdict(), u"stays"_s);
         forgotten.isOldKnown = false;
         QCOMPARE(forgotten.verdict(), u"new"_s);
+    }
+
+    void aServerWithOtherDataClaimsNothing()
+    {
+        Apart servers;
+        servers.formerNames << u"old:3306"_s;
+        ClusterRecord record{.master = keyOf(u"new"_s)};
+        record.members[keyOf(u"old"_s)].serverId = servers.old.server().instance.serverId;
+        servers.record = std::make_shared<const ClusterRecord>(record);
+        QCOMPARE(servers.verdict(), m_both);
+        ++servers.old.server().instance.serverId;
+        QCOMPARE(servers.verdict(), u"new"_s);
     }
 
     /// Right after a promotion the fleet still shows the old state.
