@@ -231,11 +231,14 @@ private:
         return writing > seen.roleSince && seen.lastSeenWall - seen.latency > m_record.changed;
     }
 
-    /// Somebody has moved all replicas to another master, and may have yet to make this one read-only.
+    /// Somebody has moved all replicas that respond to another master, and may have yet to make this one read-only.
     bool isLeftFor(const Cluster &tree) const
     {
-        return m_tree->servers.size() == 1 && tree.servers.size() > 1 && !tree.master()->instance.readOnly
-            && isOfCluster(*tree.master());
+        const auto remains = [this](const ServerPtr &one) {
+            return one != m_master && (one->observation.valid() || one->observation.failingSince == kNever);
+        };
+        return std::ranges::none_of(m_tree->servers, remains) && tree.servers.size() > 1
+            && !tree.master()->instance.readOnly && isOfCluster(*tree.master());
     }
 
     void noteState(const Cluster &tree, const Server &server)

@@ -339,6 +339,22 @@ private Q_SLOTS:
         QCOMPARE(f.current().state, MasterState::Changed);
     }
 
+    void aReplicaThatIsDownDoesNotKeepAClusterSplit()
+    {
+        F f;
+        f.state.put(
+            ServerBuilder(u"d"_s, 4).below(u"a"_s).with([&](Server &d) { f.write(1, 10)(d.instance); }).server());
+        promoteB(f);
+        f.keep();
+        f.probe("a", {F::readOnly});
+        f.keep();
+        QCOMPARE(f.marks.records.size(), 2);
+        f.fail("d");
+        f.keep();
+        QCOMPARE(f.marks.records.size(), 1);
+        QCOMPARE(f.record("a").master, F::key("b"));
+    }
+
     void aMasterThatIsFoundLaterReplacesNobody()
     {
         F f;
