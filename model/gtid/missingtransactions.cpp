@@ -3,6 +3,7 @@
 #include "model/gtid/missingtransactions.h"
 
 #include "model/gtid/gtidset.h"
+#include "model/topology/lastseen.h"
 #include "model/topology/semisyncdefects.h"
 
 namespace baton {
@@ -88,10 +89,15 @@ bool hasSource(const Instance &server)
     return server.isReplica() && !server.replication.master.isDetached();
 }
 
-/// `was` may come from the backend, which has no startedAt. That is inexact by a second.
-bool hasRestartedSince(const Instance &was, const Instance &now)
+/// All these times are inexact by a second. A row of the backend has no startedAt, so Baton's own clock has to tell.
+bool hasRestartedSince(const Server &before, const Server &after)
 {
-    return was.uptimeSeconds > now.uptimeSeconds || (was.startedAt != 0 && now.startedAt > was.startedAt + 1);
+    const Instance &was = before.instance;
+    if (was.uptimeSeconds > after.instance.uptimeSeconds)
+        return true;
+    if (was.startedAt != 0)
+        return after.instance.startedAt > was.startedAt + 1;
+    return before.everSeen && lastStartOf(after) > std::max(before.observation.lastSeenWall, lastStartOf(before) + 2s);
 }
 
 /// A MariaDB's gtid_current_pos also shrinks when its gtid_slave_pos is cleared, which loses nothing.
@@ -143,7 +149,7 @@ bool hasShrunk(const Server &before, const Server &after)
     if (loggedGtids(was) == loggedGtids(now) || hasSource(was) || was.version.isMariaDb() != now.version.isMariaDb()
         || (earlier.lastComplete != kNever && after.observation.lastSent <= earlier.lastComplete + earlier.latency))
         return false;
-    return !(now.readOnly && hasRestartedSince(was, now)) && lacksAnyOf(now, loggedGtids(was));
+    return !(now.readOnly && hasRestartedSince(before, after)) && lacksAnyOf(now, loggedGtids(was));
 }
 
 /// Whether an operator has set gtid_purged to the lost GTIDs before the master used one of them again.
@@ -169,11 +175,11 @@ bool isOlderCopy(const Instance &was, const Instance &now)
            });
 }
 
-bool isInterrupted(const Server &before, const Instance &now)
+bool isInterrupted(const Server &before, const Instance &now, bool hasRestarted)
 {
     const Instance &was = before.instance;
     const bool hasBeen = before.observation.past.wasInterrupted;
-    if (!hasSource(now) || now.replication.sqlThread != ThreadState::Stopped || !hasRestartedSince(was, now))
+    if (!hasSource(now) || now.replication.sqlThread != ThreadState::Stopped || !hasRestarted)
         return hasBeen && hasSource(now) && now.replication.sqlThread == ThreadState::Stopped;
     return (hasBeen || was.replication.sqlThread != ThreadState::Stopped) && !isOlderCopy(was, now);
 }
@@ -196,9 +202,11 @@ QString lostGtidsAfter(const Server &before, const Server &after, const std::fun
                                                                                                         : lost;
 }
 
-ServerPast pastAfter(const Server &before, const Instance &now)
+ServerPast pastAfter(const Server &before, const Server &after)
 {
     const Instance &was = before.instance;
+    const Instance &now = after.instance;
+    const bool hasRestarted = hasRestartedSince(before, after);
     ServerPast past = before.observation.past;
     past.wasWiped = now.gtidExecuted.isEmpty() && (past.wasWiped || !was.gtidExecuted.isEmpty());
     const bool isAttached = hasSource(now);
@@ -210,20 +218,20 @@ ServerPast pastAfter(const Server &before, const Instance &now)
     past.lostSemiSync = !now.semiSync.masterEnabled && !isAttached
         && (past.lostSemiSync || (mayHaveRestarted && was.semiSync.masterEnabled && !was.isReplica()));
     // Before this probe, a master may have been made writable, and a replaced one read-only. FailoverTrials asks them again.
-    if (hasRestartedSince(was, now) && (now.readOnly || !isAttached) && !isLostInRecovery(before.marks))
+    if (hasRestarted && (now.readOnly || !isAttached) && !isLostInRecovery(before.marks))
         past.startsWritable = false;
-    past.wasInterrupted = isInterrupted(before, now);
-    past.filtersBinlog = past.filtersBinlog && !hasRestartedSince(was, now);
+    past.wasInterrupted = isInterrupted(before, now, hasRestarted);
+    past.filtersBinlog = past.filtersBinlog && !hasRestarted;
     past.semiSyncOffAtDigits = semiSyncOffAtDigits(past.semiSyncOffAtDigits, now);
     // Baton changes the replica side at run time, so only the first response shows what my.cnf has.
     const bool dependsOnReplicaSide = truncatesAsSemiSyncReplica(now.version);
-    if (hasRestartedSince(was, now) || (dependsOnReplicaSide && !before.everSeen && !past.startsWithoutReplicaSide))
+    if (hasRestarted || (dependsOnReplicaSide && !before.everSeen && !past.startsWithoutReplicaSide))
         past.startsWithoutReplicaSide =
             (dependsOnReplicaSide || now.semiSync.available) && !now.semiSync.replicaEnabled;
     const bool truncates = now.crashSafety.truncatesBinlog || (dependsOnReplicaSide && now.semiSync.replicaEnabled);
     if (!now.readOnly || isAttached)
         past.truncatedAfter = {};
-    else if (hasRestartedSince(was, now) && truncates && !was.readOnly && !hasSource(was))
+    else if (hasRestarted && truncates && !was.readOnly && !hasSource(was))
         past.truncatedAfter = before.observation.lastSeenWall;
     if (was.serverUuid.isEmpty())
         return past;

@@ -11,7 +11,7 @@
 namespace baton {
 
 /// The server's past after a complete response.
-ServerPast pastAfter(const Server &before, const Instance &now);
+ServerPast pastAfter(const Server &before, const Server &after);
 
 /// ServerPast::lostGtids after a response. `replicas` gives the last known state of the server's direct replicas.
 QString lostGtidsAfter(const Server &before, const Server &after, const std::function<QList<ServerPtr>()> &replicas);

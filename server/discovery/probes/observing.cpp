@@ -213,7 +213,7 @@ void noteAnswer(const Server &before, const ProbeResult &result, const AttemptTi
     noteLag(after);
     seen.wasSeenToRestart |= isFirstAnswerAfterRestart(before, times, after.instance);
     after.instance.replication.stall = remainingStall(before.instance, after.instance);
-    seen.past = pastAfter(before, after.instance);
+    seen.past = pastAfter(before, after);
     seen.lastComplete = times.sent;
 }
 

@@ -28,7 +28,7 @@ class TstMissingTransactions : public QObject
         after.instance.gtidExecuted = upTo(80);
         after.instance.readOnly = true;
         edit(after.instance);
-        after.observation.past = pastAfter(before, after.instance);
+        after.observation.past = pastAfter(before, after);
         return after;
     }
 
@@ -74,11 +74,30 @@ private Q_SLOTS:
     void whatItWritesUnderTheNewServerIdIsItsOwnAgain()
     {
         Server server = restored([](Instance &one) { one.serverId = 9; });
-        Instance writing = server.instance;
-        writing.readOnly = false;
+        Server writing = server;
+        writing.instance.readOnly = false;
         QCOMPARE(pastAfter(server, writing), server.observation.past);
-        writing.gtidExecuted = upTo(101);
+        writing.instance.gtidExecuted = upTo(101);
         QCOMPARE(pastAfter(server, writing), ServerPast());
+    }
+
+    void aRowOfTheBackendShowsARestartAlthoughTheUptimeHasGrown()
+    {
+        const auto hasRestarted = [](qint64 formerUptime, Duration unseen, qint64 uptime) {
+            Server stored = ServerBuilder(m, 1).server();
+            stored.instance.startedAt = 0;
+            stored.instance.uptimeSeconds = formerUptime;
+            stored.observation.past.filtersBinlog = true; // until the next start
+            Server probed = stored;
+            probed.instance.uptimeSeconds = uptime;
+            probed.observation.lastSeenWall += unseen;
+            return !pastAfter(stored, probed).filtersBinlog;
+        };
+        QVERIFY(hasRestarted(3, 4s, 3));
+        QVERIFY(hasRestarted(60, 10min, 300));
+        QVERIFY(!hasRestarted(60, 10min, 660));
+        QVERIFY(!hasRestarted(0, 5s, 3));       // rounding
+        QVERIFY(!hasRestarted(600, 5min, 610)); // Baton's clock was set
     }
 
     void onlyAServerThatCanNeverRejoinIsRebuiltAutomatically()
@@ -143,7 +162,7 @@ private Q_SLOTS:
         Server before = replica;
         before.observation.contact = Contact::Unreachable;
         const auto refusal = [&] {
-            replica.observation.past = pastAfter(before, replica.instance);
+            replica.observation.past = pastAfter(before, replica);
             const Result<Plan> plan =
                 planChange(snapshotOf(fleet), {u"graceful-master-takeover-auto"_s, keyOf(m), keyOf(a)}, Policy());
             return plan.ok() ? QString() : QString(plan.error().message);

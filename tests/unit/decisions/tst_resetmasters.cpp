@@ -48,7 +48,7 @@ class TstResetMasters : public QObject
             hold(after.instance, count);
             if (edit)
                 edit(after.instance);
-            after.observation.past = pastAfter(master, after.instance);
+            after.observation.past = pastAfter(master, after);
             after.observation.past.lostGtids = lostGtidsAfter(master, after, [this] {
                 return hasReplica ? QList{std::make_shared<const Server>(replica)} : QList<ServerPtr>();
             });
