@@ -442,7 +442,7 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
             attachesBeforePromotion(step) && options.promotedAt.isEmpty() ? entrance->state.binlog : options.promotedAt;
         const Promotion promotion =
             options.promotedAt.isEmpty() ? options.replacedBy : Promotion{step.other, options.promotedAt};
-        task.entrance.position = positionAt(jobs, promotion);
+        task.entrance.position = positionAt(jobs, promotion, entrance->state);
     }
     const bool goesByPlace = step.by.isValid() && step.kind != StepKind::Attach;
     if (step.kind == StepKind::Align || step.kind == StepKind::Match || goesByPlace) {

@@ -5,6 +5,7 @@
 #include "model/analysis/receivererror.h"
 #include "model/gtid/divergence.h"
 #include "model/gtid/transactions.h"
+#include "model/membership/memberidentity.h"
 #include "model/planning/changes/movemethods.h"
 #include "server/steps/replication/waitingsteps.h"
 
@@ -254,7 +255,7 @@ Result<Entrance> entranceTo(ServerJobs &jobs, const InstanceKey &master, const I
     return entrance;
 }
 
-QString positionAt(ServerJobs &jobs, const Promotion &promotion)
+QString positionAt(ServerJobs &jobs, const Promotion &promotion, const Instance &master)
 {
     if (promotion.place.isEmpty())
         return {};
@@ -262,9 +263,9 @@ QString positionAt(ServerJobs &jobs, const Promotion &promotion)
                                  .arg(sqlQuoted(promotion.place.file))
                                  .arg(promotion.place.position);
     const auto position =
-        jobs.with<QString>(promotion.successor, kAskBudget, [question](ServerJob &job) -> Result<QString> {
+        jobs.with<QString>(promotion.successor, kAskBudget, [question, master](ServerJob &job) -> Result<QString> {
             BATON_CHECK(job.look());
-            if (!job.instance.version.isMariaDb())
+            if (!job.instance.version.isMariaDb() || !isSameMember(master, job.instance))
                 return QString();
             const Answer answer = job.link.ask(question);
             return answer.error ? Result<QString>(*answer.error) : answer.sets.first().text(QStringLiteral("position"));

@@ -41,8 +41,9 @@ QString accountQuestion(const Instance &replica);
 Result<Entrance> entranceTo(ServerJobs &jobs, const InstanceKey &master, const InstanceKey &teller,
                             const Policy &policy);
 
-/// The GTID position at which a MariaDB server was promoted; empty for other servers, or where it does not tell.
-QString positionAt(ServerJobs &jobs, const Promotion &promotion);
+/// The GTID position at which a MariaDB server was promoted; empty for other servers, or where it does not tell. A server that
+/// shares no history with `master` has other binary logs by now, and is not asked.
+QString positionAt(ServerJobs &jobs, const Promotion &promotion, const Instance &master);
 
 /// The statement that sets gtid_binlog_state on a fresh copy whose binary log is empty (MariaDB); empty when none is needed.
 /// Without it, transactions that a former master wrote before the copy was taken would later look like the copy's own.
