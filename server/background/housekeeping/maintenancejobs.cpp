@@ -108,7 +108,8 @@ bool mayTakeAlias(const Cluster &tree, const Server &holder, const FleetSnapshot
 /// Whether the tree has left a cluster to which a person has given an alias. What it suggests is then the alias that was overridden.
 bool isPartOfRenamed(const Cluster &tree, const QHash<QString, QString> &overrides)
 {
-    const auto isRenamed = [&overrides](const ServerPtr &one) { return overrides.contains(one->clusterName); };
+    // During a change of master, the alias may be stored under another name than the one that its tree has.
+    const auto isRenamed = [&overrides](const ServerPtr &one) { return overrides.contains(one->key().toString()); };
     return tree.record && (!tree.find(tree.record->master) || !tree.record->splitFrom.isEmpty())
         && !overrides.contains(tree.name) && std::ranges::any_of(tree.relatives, isRenamed);
 }
