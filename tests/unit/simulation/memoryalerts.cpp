@@ -79,7 +79,7 @@ void MemoryLife::checkPage(const QJsonObject &event, const Seen &seen)
     if (isFiring && m_hasOnlyPlannedWork && !isRefusedJob && data[u"reason"] != u"overdue"_s)
         m_rules.violations << u"planned work has paged: "_s + summary;
     if (data[u"status"] == u"resolved"_s && event[u"type"] != u"alert.recovery"_s && m_brokenFor.value(host) > kNoticed
-        && !hasOpenAlert(host, seen))
+        && isBroken(host, seen) && !hasOpenAlert(host, seen))
         m_rules.violations << u"%1 is still broken, and its last alert was resolved:%2"_s.arg(
             host, alertsAbout(host, m_site.pager.events()));
 }
