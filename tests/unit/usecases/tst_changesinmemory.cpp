@@ -27,9 +27,20 @@ private Q_SLOTS:
         town.servers.with(u"a"_s, [](const MemoryServer &a) { QCOMPARE(a.executed.count(), 15); });
     }
 
+    void anOldMasterMissesNothingThatItsSuccessorWroteEarlier_data()
+    {
+        QTest::addColumn<QString>("master");
+        QTest::addColumn<QString>("picture");
+        QTest::newRow("below its successor") << "b"
+                                             << "a<b b* c<b";
+        QTest::newRow("below a later master") << "c"
+                                              << "a<c b<c c*";
+    }
     /// Its successor could not attach it, and got something that it wrote late.
     void anOldMasterMissesNothingThatItsSuccessorWroteEarlier()
     {
+        QFETCH(QString, master);
+        QFETCH(QString, picture);
         Town town;
         Policy untold;
         untold.credentialsQuery = u"SELECT '' AS user, '' AS password"_s;
@@ -48,8 +59,10 @@ private Q_SLOTS:
         town.servers.with(u"b"_s, [&late](MemoryServer &b) { b.commitReplicated(late); });
         QCOMPARE(town.servers.write(u"b"_s), 1);
         town.changes.reconfigure(Town::policy());
-        QCOMPARE(town.make(u"rejoin"_s, u"a"_s, u"b"_s), QString());
-        QCOMPARE(town.servers.picture(), u"a<b b* c<b"_s);
+        if (master != u"b")
+            QCOMPARE(town.make(u"graceful-master-takeover-auto"_s, u"b"_s, master), QString());
+        QCOMPARE(town.make(u"rejoin"_s, u"a"_s, master), QString());
+        QCOMPARE(town.servers.picture(), picture);
         for (const QString &host : {u"a"_s, u"b"_s, u"c"_s})
             town.servers.with(host, [](const MemoryServer &one) { QCOMPARE(one.executed.count(), 13); });
     }
