@@ -299,7 +299,9 @@ Status writeHandover(ChangeWriter &writer, const Handover &h)
 void attachMaster(ChangeWriter &writer, const Handover &h)
 {
     Plan &plan = writer.plan();
-    if (h.isPair)
+    // Co-masters stay so, unless the master only has its source because an earlier plan could not reset that.
+    const std::optional<PendingRepair> &repair = h.master->marks.record->repair;
+    if (h.isPair && !(repair && repair->source == InstanceKey()))
         return;
     PlanWriter &stages = writer.stages();
     const InstanceKey master = h.master->key();
@@ -496,7 +498,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     const bool isPair = fleet.keyOf(master->instance.replication.master) == successor->key();
     QList<ServerPtr> siblings = fleet.replicasOf(master->key());
     siblings.removeIf([&](const ServerPtr &one) { return one == successor; });
-    const bool startsMaster = order.command != kSwitchCommand;
+    const bool startsMaster = isPair || order.command != kSwitchCommand;
     Handover h{policy, master, successor, isPair, startsMaster, forced, forced || order.value == kAllowUnprotected};
     h.needed = neededByMaster(h, siblings);
     plan.oldMaster = master->key();

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/serverrecord.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/switchover/heldtraffic.h"
 #include "model/planning/switchover/masterswitch.h"
@@ -65,6 +66,21 @@ class TstMasterSwitch : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void onlyALoopThatAPlanHasLeftIsEnded()
+    {
+        FleetBuilder fleet;
+        live(fleet);
+        fleet.find(m).below(a).server().instance.readOnly = false;
+        const auto resets = [&] {
+            return stagesOf(switched(fleet, a).valueOr({})).join(u' ').contains(u"reset-replication a");
+        };
+        const Result<Plan> plan = switched(fleet, a);
+        QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : QString(plan.error().message)));
+        QVERIFY(!resets());
+        fleet.find(m).server().marks.record = SharedRecord({.repair = PendingRepair{.source = InstanceKey()}});
+        QVERIFY(resets());
+    }
+
     void whatTakesTimeComesBeforeWritesStopOrAfterTheyGoOn()
     {
         FleetBuilder fleet;
