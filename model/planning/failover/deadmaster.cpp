@@ -5,7 +5,7 @@
 #include "model/analysis/facts.h"
 #include "model/durability/lastcommit.h"
 #include "model/durability/masterchange.h"
-
+#include "model/membership/clusterrecord.h"
 #include "model/planning/acknowledgersteps.h"
 #include "model/planning/binlogengine.h"
 #include "model/planning/changes/clusterfence.h"
@@ -454,6 +454,9 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
                           isOnlyFed(c)                           ? kDeadIntermediateKind
                               : coMasterOf(c.cluster, *c.failed) ? kDeadCoMasterKind
                                                                  : kDeadMasterKind);
+    // An earlier failover has given the names to a candidate that may have returned below the failed master.
+    if (c.cluster.record)
+        plan.formerClusterNames += c.cluster.formerNamesWithin.value(c.cluster.record->master.toString());
     plan.oldMaster = c.failed->key();
     plan.successor = c.successor->key();
     plan.successorAlias = c.successor->instance.alias;

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/membership/clusterrecord.h"
 #include "model/planning/claims.h"
 #include "model/planning/failover/planners.h"
 #include "tests/unit/decisions/planscenario.h"
@@ -33,6 +34,18 @@ private Q_SLOTS:
             }
         }
         QCOMPARE(drains, 1);
+    }
+
+    void aRepeatedFailoverKeepsTheFormerNames()
+    {
+        FleetBuilder fleet;
+        build(fleet);
+        const QStringList names{u"m:3306"_s, u"first:3306"_s};
+        Cluster cluster = fleet.cluster();
+        cluster.formerNamesWithin.insert(u"a:3306"_s, names);
+        cluster.record =
+            std::make_shared<const ClusterRecord>(ClusterRecord{.master = keyOf(a), .changed = Wall::max()});
+        QCOMPARE(planDeadMaster(cluster, keyOf(m), {}, PlanPhase::Whole, {}).valueOr({}).formerClusterNames, names);
     }
 
     /// `m` replicates from a server that Baton does not watch.
