@@ -71,8 +71,11 @@ QString MemoryLife::rest()
         if (hasFault)
             end = m_world.clock.now() + kLongest;
         wrong = hasFault ? QStringList{u"a fault lasts"_s} : complaints();
+        const size_t faults = m_faultThreads.size();
         if (!wrong.isEmpty() && !m_service->isKilled())
             helpAfter(m_world.clock.now() - (end - kLongest));
+        if (m_faultThreads.size() > faults) // one has begun at the operator's command, and may have ended with it
+            end = m_world.clock.now() + kLongest;
         if (!wrong.isEmpty() || m_service->isBackendAway())
             since = kNever;
         else if (since == kNever)
