@@ -71,13 +71,13 @@ bool keepsHealthyReplica(const Judged &judged)
     });
 }
 
-/// A drain was called safe because a healthy replica stays.
+/// A drain is safe only while a healthy replica stays.
 QList<ClusterProblem> endangeredDrains(const Judged &before, const Judged &after)
 {
     const bool isWeaker = keepsHealthyReplica(before) && !keepsHealthyReplica(after);
     QList<ClusterProblem> problems;
     for (const ServerPtr &server : after.cluster->servers) {
-        if (isWeaker && drainPhaseOf(*server) == DrainPhase::Safe && !allowsUnprotected(*server))
+        if (isWeaker && isInDrain(*server) && !allowsUnprotected(*server))
             problems.append(
                 {ClusterState::Warning, {u"drain-not-safe", {server->key().toString(), u"unsafe"_s}}, {server->key()}});
     }
