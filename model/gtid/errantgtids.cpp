@@ -115,6 +115,15 @@ QString errantGtids(const Server &before, const Server &after, const Server &mas
     return errantOfMySql(before, after, master);
 }
 
+QString errantBelow(const Server &replica, const Server &clusterMaster)
+{
+    const Instance &instance = replica.instance;
+    if (instance.gtidErrant.isEmpty() || instance.version.isMariaDb() || clusterMaster.key() == replica.key())
+        return instance.gtidErrant;
+    const GtidSet known = GtidSet::parse(clusterMaster.instance.gtidExecuted).valueOr({});
+    return GtidSet::parse(instance.gtidErrant).valueOr({}).subtracted(known).toString();
+}
+
 QString errantAfterMove(const Server &before, const Server &after, const Server &formerMaster, const Server &master)
 {
     // Compared as if it had been there already, with what was errant on either server.

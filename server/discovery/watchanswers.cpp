@@ -173,7 +173,8 @@ bool Watch::learnt(const ProbeDone &done, const std::optional<Observation> &unju
     return false;
 }
 
-static void findErrant(const Server &before, const ServerPtr &formerMaster, const ServerPtr &master, Server &after)
+static void findErrant(const Server &before, const ServerPtr &formerMaster, const ServerPtr &master,
+                       const ServerPtr &clusterMaster, Server &after)
 {
     if (after.observation.partial)
         return;
@@ -183,6 +184,8 @@ static void findErrant(const Server &before, const ServerPtr &formerMaster, cons
         return;
     }
     after.instance.gtidErrant = master ? errantGtids(before, after, *master) : QString();
+    if (clusterMaster)
+        after.instance.gtidErrant = errantBelow(after, *clusterMaster);
     const bool isCompared = before.observation.lastComplete != kNever && !after.instance.gtidErrant.isEmpty();
     if (isCompared && after.instance.gtidErrant != before.instance.gtidErrant)
         after.observation.wroteOwn = after.observation.lastComplete;
@@ -218,7 +221,10 @@ QList<InstanceKey> Watch::refine(const Server &before, Server &after)
     const ServerPtr master = m_servers.find(after.instance.replication.master);
     applyMetadata(m_options.metadata, m_queryResults.value(key), master, before.clusterName,
                   fixedAlias(m_servers, m_options.metadata, before.clusterName, after), after);
-    findErrant(before, m_servers.find(before.instance.replication.master), master, after);
+    const bool hasIntermediate = master && master->depth > 0;
+    const ServerPtr clusterMaster =
+        hasIntermediate ? m_servers.find(InstanceKey::fromString(master->clusterName).valueOr({})) : nullptr;
+    findErrant(before, m_servers.find(before.instance.replication.master), master, clusterMaster, after);
     findPast(m_servers, before, after);
     if (!after.observation.partial && !after.instance.isStalled())
         after.instance.replication.stall =

@@ -103,6 +103,9 @@ private Q_SLOTS:
         QCOMPARE(errantGtids(before, after, source), gtids(QStringLiteral("x:4:8-9")));
         source.ancestryUuid = gtids(QStringLiteral("x,m"));
         QCOMPARE(errantGtids(before, after, source), gtids(QStringLiteral("x:4")));
+        Server below = after;
+        below.instance.gtidErrant = gtids(QStringLiteral("x:4:9"));
+        QCOMPARE(errantBelow(below, masterAt(QStringLiteral("x:1-8"), 4)), gtids(QStringLiteral("x:9")));
     }
 
     void aMasterJustDemotedIsNotBlamed()
