@@ -176,7 +176,7 @@ QString MemoryLife::live(const QString &act)
     QString wrong = rest();
     if (wrong.isEmpty() && wasQuiet)
         wrong = needlessAlert(act, firstEvent);
-    if (wrong.isEmpty() && promise && said.isEmpty())
+    if (wrong.isEmpty() && promise && m_isAlone && said.isEmpty())
         wrong = brokenPromise(promise->first, promise->second);
     write();
     return wrong.isEmpty() || said.isEmpty() ? wrong : u"%1\nThe command said: %2"_s.arg(wrong, said.join(u'\n'));
@@ -227,8 +227,10 @@ QString MemoryLife::stop(const QString &server, const QString &)
 QString MemoryLife::start(const QString &server, const QString &)
 {
     QString said = change(u"start-replica"_s, server);
-    if (!said.isEmpty())
+    if (!said.isEmpty()) {
+        m_isAlone = false; // a rejoin is another change than the one that was previewed
         said = rejoin(server, {});
+    }
     if (said.isEmpty())
         m_stopped.remove(server);
     return said;
