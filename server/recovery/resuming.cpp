@@ -167,8 +167,8 @@ Course checkedAgainstRecord(Course course, ServerJobs &jobs, const UnfinishedPla
     if (record->plan != left.uid && plan.epoch < record->masterEpoch)
         return Course::Abandon;
     const CurrentMaster current = askCurrentMaster(jobs, *record);
-    if ((current.isSettled() && !current.promoted.contains(plan.oldMaster))
-        || current.promoted == QList{plan.successor})
+    // A candidate that is writable beside another master may only have restarted so. The plan would take that master's replicas.
+    if (current.state == MasterState::Recorded || current.promoted == QList{plan.successor})
         return course;
     const Peer candidate{plan.successor, false, true};
     const Result<Instance> now = askPeer(jobs, candidate);
