@@ -164,6 +164,9 @@ ClusterRecord withPromotion(ClusterRecord record, const QString &uid, const Inst
     const InstanceKey source = record.plan == uid ? record.members.value(old).source : InstanceKey();
     record = withMaster(std::move(record), successor, now);
     record.members[old].source = source;
+    // It may have been attached so lately that the record does not say so yet. That link must not look like a person's promotion.
+    if (InstanceKey &own = record.members[successor].source; !own.isValid())
+        own = source.isValid() ? source : old;
     record.plan = uid;
     if (isOldMasterReadOnly) {
         record.members[old].readOnlyAt = now;

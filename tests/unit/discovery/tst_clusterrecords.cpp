@@ -248,6 +248,18 @@ private Q_SLOTS:
         QVERIFY(f.current("b").mayHavePassedTo(F::key("c")));
     }
 
+    void aCandidateThatWasAttachedJustBeforeStaysTheMaster()
+    {
+        F f;
+        f.probe("b", {F::reset});
+        f.keep();
+        f.probe("b", {F::below("a")});
+        f.fail("a");
+        f.store(withPromotion(f.record("a"), u"plan"_s, F::key("b"), false, f.wall()));
+        f.restart("b", {[](Instance &one) { one.replication.ioThread = ThreadState::Other; }});
+        QCOMPARE(f.current().state, MasterState::Recorded);
+    }
+
     void aDrainKeepsTheAliasOfItsClusterDuringTheSwitchover()
     {
         F f;
