@@ -159,7 +159,10 @@ private:
             Cluster tree;
             std::ranges::copy_if(m_servers, std::back_inserter(tree.servers),
                                  [this](const ServerPtr &one) { return one->clusterName == m_master->clusterName; });
-            return isNewerThanRecord(*m_master) ? tree.master() : m_master;
+            // A switchover makes a ring for a moment, and its new master may not have been seen writable yet.
+            const bool hasNoWriter =
+                m_master->isCoMaster && m_record.hasTakenWrites && tree.master()->instance.readOnly;
+            return isNewerThanRecord(*m_master) && !hasNoWriter ? tree.master() : m_master;
         }
         if (sources.isEmpty() || sources.contains(m_master) || !isNewerThanRecord(*m_master))
             return m_master;

@@ -64,6 +64,20 @@ private Q_SLOTS:
         QVERIFY(!isRepaired(f, "b"));
     }
 
+    void theRingOfASwitchoverDoesNotEndIt()
+    {
+        F f;
+        see(f, "a", semiSync(true));
+        f.probe("a", {F::readOnly});
+        f.store(withPromotion(f.record("a"), u"plan"_s, F::key("b"), true, f.wall()));
+        f.probe("a", {F::below("b"), semiSync(false, 0)});
+        f.keep();
+        QCOMPARE(f.record("b").master, F::key("b"));
+        f.probe("b", {F::reset, F::writable});
+        see(f, "b", semiSync(false));
+        QVERIFY(isRepaired(f, "b"));
+    }
+
     void aFormerMasterGetsItAgain()
     {
         F f;
