@@ -110,7 +110,11 @@ StepOutcome pointToOther(ServerJob &job, const Task &task)
 {
     const Step &step = task.step;
     const InstanceKey master = task.address.keyFor(job.instance.replication);
-    NewMaster to{master, step.starts, step.text, task.place.at, master != step.other};
+    const bool wasInterrupted = step.text == kResetsDamagedRelayLog;
+    NewMaster to{master, step.starts, wasInterrupted ? QString() : step.text, task.place.at, master != step.other};
+    // Then a crash has stopped it, not a person. The move deletes the damaged relay log, so no repair could tell afterwards.
+    if (wasInterrupted && step.starts == Threads::None && hasDamagedRelayLog(job).valueOr(false))
+        to.starts = Threads::Both;
     to.endsAtLogin = task.options.endsAtLogin;
     return released(job, [&] {
         if (const Status free = awaitRepointable(job, to, *task.watch); !free.ok())

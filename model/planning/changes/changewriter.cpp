@@ -45,6 +45,8 @@ Step &ChangeWriter::pointTo(const Server &server, const InstanceKey &master, OnF
     // An order to point a replica to the master that it has already means that it should replicate.
     const bool has = m_fleet.keyOf(server.instance.replication.master) == master;
     step.starts = has ? Threads::Both : threadsLeftRunning(server);
+    if (step.starts == Threads::None && server.observation.past.wasInterrupted)
+        step.text = kResetsDamagedRelayLog;
     return step;
 }
 
