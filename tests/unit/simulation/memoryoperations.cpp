@@ -138,6 +138,22 @@ void MemoryLife::openMasterBehindReplica()
         (void)change(u"set-writeable"_s, master);
 }
 
+/// After a restore, Baton leaves it to the operator to release the commits of a master that no replica acknowledges.
+static bool advisesRelease(const QList<FindingView> &views, const QString &master)
+{
+    return std::ranges::any_of(views, [&master](const FindingView &view) {
+        return view.finding.key().host == master && view.gate.remedy.contains(u"Baton's records were restored");
+    });
+}
+
+static void switchSemiSyncOff(MemoryServer &master)
+{
+    for (auto &[name, value] : master.variables) {
+        if (name == u"rpl_semi_sync_source_enabled" || name == u"rpl_semi_sync_master_enabled")
+            value = u"OFF"_s;
+    }
+}
+
 /// Called again and again while something has been wrong for this long. At first the operator only watches that Baton keeps still.
 void MemoryLife::helpAfter(Duration time)
 {
@@ -160,6 +176,9 @@ void MemoryLife::helpAfter(Duration time)
         (void)change(u"set-writeable"_s, m_lastMaster);
     if ((hasPolicy() || isRefusedWith(u"has lost transactions that it had sent")) && time >= 40s)
         openMasterBehindReplica();
+    const Seen seen = time >= 40s ? look() : Seen();
+    if (!seen.followers().isEmpty() && advisesRelease(m_service->monitor.findings({}), seen.master))
+        m_world.servers.with(seen.master, switchSemiSyncOff);
     if (time < 12s || m_service->isBackendAway() || !hasBlockers())
         return;
     if (time >= 20s) {
