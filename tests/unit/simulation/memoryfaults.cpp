@@ -93,13 +93,16 @@ QString MemoryLife::cutPowerOfSite(const QString &server, const QString &seconds
 {
     (void)cutPower(server, seconds);
     (void)cutPower(u"baton"_s, seconds);
-    // Baton does not sync what it has observed, so it may not know that this one was replicating again.
-    if (const MemoryServer one = m_world.servers.state(server);
-        one.link.isDamaged && one.restarts > 0 && m_world.clock.now() < one.started + 30s)
+    // Baton may not know that this one was replicating again: it does not sync what it has observed, and a second node sees it a poll later.
+    const MemoryServer one = m_world.servers.state(server);
+    const Mono now = m_world.clock.now();
+    const auto connected = std::chrono::ceil<Duration>(steadyNow() - one.link.connectedAt);
+    const bool hasJustResumed = m_peer && connected < m_policy.instancePoll && one.linkChangedAt + 1s < now - connected;
+    if (one.link.isDamaged && (hasJustResumed || (one.restarts > 0 && now < one.started + 30s)))
         m_stopped << server;
     const auto separate = [this, server](bool is) {
         for (const QString &host : m_world.hosts)
-            m_world.servers.with(host, [&](MemoryServer &one) { one.isFar = is && host != server; });
+            m_world.servers.with(host, [&](MemoryServer &each) { each.isFar = is && host != server; });
     };
     if (seconds.toInt() % 2 == 0) {
         separate(true);
