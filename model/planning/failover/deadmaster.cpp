@@ -282,8 +282,6 @@ void writeFollowing(PlanWriter &writer, const InstanceKey &key, const FailoverCa
     step.other = c.successor->key();
     step.starts = threadsOf(key, c);
     step.text = lostDelayOf(key, c);
-    if (step.text.isEmpty() && step.starts == Threads::None && c.cluster.find(key)->observation.past.wasInterrupted)
-        step.text = kResetsDamagedRelayLog;
     if (isMatched(*c.cluster.find(key), c)) {
         constexpr Duration kSearch = 1min;
         step.kind = StepKind::Match;
