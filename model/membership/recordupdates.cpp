@@ -231,11 +231,14 @@ private:
         return writing > seen.roleSince && seen.lastSeenWall - seen.latency > m_record.changed;
     }
 
-    /// Somebody has moved all replicas that respond to another master, and may have yet to make this one read-only.
+    /// Somebody has moved all working replicas to another master, and may have yet to make this one read-only.
     bool isLeftFor(const Cluster &tree) const
     {
         const auto remains = [this](const ServerPtr &one) {
-            return one != m_master && (one->observation.valid() || one->observation.failingSince == kNever);
+            const Observation &seen = one->observation;
+            return one != m_master
+                && (seen.valid() ? one->instance.replication.ioThread != ThreadState::Stopped
+                                 : seen.failingSince == kNever);
         };
         return std::ranges::none_of(m_tree->servers, remains) && tree.servers.size() > 1
             && !tree.master()->instance.readOnly && isOfCluster(*tree.master());
