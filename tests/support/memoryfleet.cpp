@@ -486,7 +486,8 @@ bool MemoryFleet::apply(MemoryServer &replica)
             break;
         }
         // A commit that waits for acknowledgements is in the binary log.
-        if (replica.awaitedReplicas() > neighboursOf(replica).acknowledging) {
+        if (replica.awaitedReplicas() > neighboursOf(replica).acknowledging
+            && !replica.executed.contains(setOf(next))) {
             const bool isNew = !replica.log.endsWith(next);
             if (isNew)
                 replica.log << next;

@@ -224,6 +224,11 @@ QString MemoryService::becomesQuiet()
 QString MemoryService::described()
 {
     QStringList said{servers.picture()};
+    for (const ServerPtr &server : watch.fleet()->servers) {
+        const Replication &link = server->instance.replication;
+        if (!link.lastIoError.isEmpty() || !link.lastSqlError.isEmpty())
+            said << QStringLiteral("%1: %2 %3").arg(server->key().host, link.lastIoError, link.lastSqlError);
+    }
     for (const FindingView &view : monitor.findings({}))
         said << QStringLiteral("%1: %2, %3 %4")
                     .arg(view.finding.key().host, view.finding.codesText(), toString(view.gate.gate), view.gate.why);

@@ -78,8 +78,11 @@ void MemoryLife::checkPage(const QJsonObject &event, const Seen &seen)
     const bool isRefusedJob = event[u"type"] == u"alert.operation"_s && hasFailedJob(); // as during a pause
     if (isFiring && m_hasOnlyPlannedWork && !isRefusedJob && data[u"reason"] != u"overdue"_s)
         m_rules.violations << u"planned work has paged: "_s + summary;
+    // An alert from its time as the master may end before that about its dead source is due.
+    const bool isMoot = event[u"type"] == u"alert.problem"_s && seen.servers.contains(host)
+        && seen.away.contains(seen.servers.at(host).link.source.host);
     if (data[u"status"] == u"resolved"_s && event[u"type"] != u"alert.recovery"_s && m_brokenFor.value(host) > kNoticed
-        && isBroken(host, seen) && !hasOpenAlert(host, seen))
+        && isBroken(host, seen) && !hasOpenAlert(host, seen) && !isMoot)
         m_rules.violations << u"%1 is still broken, and its last alert was resolved:%2"_s.arg(
             host, alertsAbout(host, m_site.pager.events()));
 }

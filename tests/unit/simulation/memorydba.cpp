@@ -101,7 +101,8 @@ void MemoryLife::promoteBySql(const QString &candidate)
         m_outside << candidate;
         return isDone && isSafeToPromote(candidate);
     };
-    if (!isStillSafe(u"STOP REPLICA"_s) || !isStillSafe(u"RESET REPLICA ALL"_s))
+    if (!isStillSafe(u"STOP REPLICA"_s) || !isStillSafe(u"RESET REPLICA ALL"_s)
+        || m_world.servers.state(candidate).link.exists())
         return;
     m_stopped.remove(candidate);
     const MemoryServer server = m_world.servers.state(candidate);

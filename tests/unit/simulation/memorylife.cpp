@@ -130,6 +130,9 @@ MemoryLife::Seen MemoryLife::look()
 QString MemoryLife::live(const QString &act)
 {
     const QStringList parts = act.split(u" & "_s);
+    const bool isPreviewed = act.endsWith(u" previewed");
+    if (isPreviewed) // the problems of the last step must have appeared
+        VirtualTime::pass(10s);
     ++m_steps;
     m_stepBegan = m_world.clock.now();
     m_errantWrites.clear();
@@ -143,7 +146,7 @@ QString MemoryLife::live(const QString &act)
         && m_site.openAlerts().filter(QRegularExpression(u"^(?!alert.recovery)"_s)).isEmpty();
     m_hasOnlyPlannedWork = (m_hasOnlyPlannedWork || wasQuiet) && isPlannedWork(act);
     const qsizetype firstEvent = m_site.pager.events().size();
-    const auto promise = m_isAlone ? promiseOf(act) : std::nullopt;
+    const auto promise = m_isAlone && isPreviewed ? promiseOf(act) : std::nullopt;
     QStringList said;
     std::vector<std::thread> others;
     if (std::any_of(parts.cbegin(), parts.cend(), [](const QString &part) {
@@ -176,8 +179,12 @@ QString MemoryLife::live(const QString &act)
     QString wrong = rest();
     if (wrong.isEmpty() && wasQuiet)
         wrong = needlessAlert(act, firstEvent);
-    if (wrong.isEmpty() && promise && m_isAlone && said.isEmpty())
+    if (wrong.isEmpty() && promise && m_isAlone && said.isEmpty()) {
+        // A replica that is down leaves the policy's record within 30 s.
+        for (int second = 0; second < 35 && !brokenPromise(promise->first, promise->second).isEmpty(); ++second)
+            VirtualTime::pass(1s);
         wrong = brokenPromise(promise->first, promise->second);
+    }
     write();
     return wrong.isEmpty() || said.isEmpty() ? wrong : u"%1\nThe command said: %2"_s.arg(wrong, said.join(u'\n'));
 }
@@ -337,12 +344,12 @@ QString MemoryLife::hang(const QString &server, const QString &)
 
 QString MemoryLife::goOn(const QString &server, const QString &)
 {
-    // The guarantee assumes that Baton is there to stop a replica that has returned below an old master.
-    const auto hasReturned = [&server](const auto &one) {
-        return one.second.link.source.host == server && one.second.link.receiver != MemoryServer::Thread::Stopped;
+    // The guarantee assumes that Baton is there to stop a replica that has returned below an old master, and knows that replica.
+    const auto mayAcknowledge = [&](const auto &one) {
+        return one.second.link.source.host == server && one.second.link.receiver != MemoryServer::Thread::Stopped
+            && (!m_atMoments.isEmpty() || m_forgotten.contains(one.first));
     };
-    if (hasPolicy() && server != m_lastMaster && !m_atMoments.isEmpty()
-        && std::ranges::any_of(look().servers, hasReturned))
+    if (hasPolicy() && server != m_lastMaster && std::ranges::any_of(look().servers, mayAcknowledge))
         return kill(server, {});
     m_world.servers.with(server, [](MemoryServer &one) { one.hangs = !one.hasPower; });
     return {};

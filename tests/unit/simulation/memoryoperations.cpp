@@ -371,7 +371,8 @@ QString MemoryLife::stall(const QString &server, const QString & /*other*/)
     constexpr int kSeconds = 30;
     VirtualTime::pass(std::chrono::seconds(kSeconds));
     const ServerPtr known = m_service->watch.fleet()->find({server, 3306});
-    if (isQuiet && m_acknowledged.count() >= before + kSeconds && !(known && known->instance.isStalled()))
+    // If its IO thread was restarted meanwhile, that one is still connecting.
+    if (isQuiet && m_acknowledged.count() >= before + kSeconds && (!known || known->instance.isReplicating()))
         m_rules.violations << u"%1 has received nothing for 30 s, and Baton does not report it"_s.arg(server);
     cutOff(false);
     return {};

@@ -321,6 +321,9 @@ QString MemoryLife::drawStep()
         return u"%1 & backend %2"_s.arg(act).arg(1 + m_random.bounded(300));
     if (!isAlone && more == 7)
         return u"%1 & isolate-baton %2"_s.arg(act).arg(1 + m_random.bounded(300));
+    static const QStringList kPreviewed{u"switch"_s, u"relocate"_s, u"stop"_s, u"start"_s, u"restart"_s};
+    if (more > 4 && kPreviewed.contains(act.section(u' ', 0, 0)))
+        return act + u" previewed"_s;
     if (more > 1 || isAlone || (more == 0 && seen.followers().size() < 3)) // two may be lost, and one has to be left
         return act;
     return more > 0 ? u"%1 & baton %2"_s.arg(act).arg(1 + m_random.bounded(300))

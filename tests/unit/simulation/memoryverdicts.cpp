@@ -90,11 +90,24 @@ QStringList MemoryLife::wrongFigures(const Seen &seen) const
 /// Some facts have a second code once the analysis has seen them.
 static QString kindOfProblem(const QString &code, const QStringList &args)
 {
+    if (code == u"repair-failing")
+        return u"repair-pending"_s;
     if (code == u"old-master-written")
         return u"errant"_s;
     if (code != u"analysis")
         return code == u"below-drained" ? u"drain-not-safe"_s : code;
     return args.last().startsWith(u"LockedSemiSyncMaster") ? u"commits-wait"_s : args.last();
+}
+
+/// With the problems that are only listed as the effect of another one.
+static QList<ClusterProblem> problemsAndEffects(const QList<Assessment> &assessments, const QStringList &hosts)
+{
+    QList<ClusterProblem> problems;
+    for (const Assessment &one : assessments) {
+        if (hosts.contains(one.cluster.section(u':', 0, 0)))
+            problems << one.problems << one.effects;
+    }
+    return problems;
 }
 
 /// A preview does not foresee what hooks do, or that a recovery blocks the next one.
@@ -131,7 +144,7 @@ std::optional<std::pair<QStringList, QStringList>> MemoryLife::promiseOf(const Q
     QStringList added;
     for (const QJsonValue problem : afterwards[u"problems"].toArray())
         added << kindOfProblem(problem[u"code"].toString(), problem[u"args"].toVariant().toStringList());
-    return std::pair(foreseeableCodes(problemsOfCluster()), added);
+    return std::pair(foreseeableCodes(problemsAndEffects(m_service->real.assessments.all(), m_world.hosts)), added);
 }
 
 QString MemoryLife::brokenPromise(const QStringList &before, const QStringList &added) const
@@ -139,9 +152,8 @@ QString MemoryLife::brokenPromise(const QStringList &before, const QStringList &
     static const QStringList kNeedNotFollow{u"leaves-cluster"_s, u"drain-not-safe"_s, u"transactions-at-risk"_s};
     const QStringList after = foreseeableCodes(problemsOfCluster());
     const auto isUnforeseen = [&](const QString &code) { return !before.contains(code) && !added.contains(code); };
-    const auto isUnfounded = [&](const QString &code) {
-        return !after.contains(code) && !kNeedNotFollow.contains(code);
-    };
+    const QStringList all = foreseeableCodes(problemsAndEffects(m_service->real.assessments.all(), m_world.hosts));
+    const auto isUnfounded = [&](const QString &code) { return !all.contains(code) && !kNeedNotFollow.contains(code); };
     if (std::ranges::none_of(after, isUnforeseen) && std::ranges::none_of(added, isUnfounded))
         return {};
     QStringList lines{u"the problems were [%1], the preview added [%2], and now they are [%3]"_s.arg(
