@@ -41,6 +41,19 @@ Status PlanRunner::notePredecessor()
         {{std::make_shared<const ClusterRecord>(*stored.record), record}});
 }
 
+/// Whether the only server in doubt is one from which the plan has let its candidate fetch, and which neither that nor Baton can reach.
+static bool isDeadDonor(ServerJobs &jobs, const CurrentMaster &current, const QList<StepRecord> &steps)
+{
+    const auto fetchesFromIt = [&current](const StepRecord &one) {
+        return one.step.kind == StepKind::Fetch && one.step.target == current.master
+            && current.promoted == QList{one.step.other};
+    };
+    if (std::ranges::none_of(steps, fetchesFromIt) || askPeer(jobs, {current.promoted.first()}).ok())
+        return false;
+    const Result<Instance> candidate = askPeer(jobs, {current.master});
+    return candidate.ok() && candidate->replication.ioThread != ThreadState::Running;
+}
+
 /// The server that somebody else may have made the master; invalid if there is none. Asks the servers, unless it has just done so.
 /// Without the backend, a rollback runs only for a moment after the plan's last record.
 InstanceKey PlanRunner::unplannedMaster()
@@ -55,9 +68,9 @@ InstanceKey PlanRunner::unplannedMaster()
     if (record->plan != m_uid && plan.epoch < record->masterEpoch)
         return record->master;
     const CurrentMaster current = askCurrentMaster(m_jobs, *record, plan.isChange() ? InstanceKey() : plan.oldMaster);
-    // Until the promotion, the recorded master is a replica of the old one, to which a rollback leads anyway.
-    const bool isOnlyRecorded =
-        record->plan == m_uid && !m_result.pastNoReturn && current.promoted == QList{plan.oldMaster};
+    // Until the promotion, the recorded master is a replica of the old one, to which a rollback leads anyway, or of its donor.
+    const bool isOnlyRecorded = record->plan == m_uid && !m_result.pastNoReturn
+        && (current.promoted == QList{plan.oldMaster} || isDeadDonor(m_jobs, current, m_former + m_done));
     if (!isOnlyRecorded && (!current.isSettled() || current.promoted.contains(plan.successor)))
         return current.promoted.value(0, current.master);
     // A member that hangs must not delay each step.
