@@ -257,6 +257,11 @@ Result<bool> isBeingClosed(Session &session)
     return isClosing(sessions);
 }
 
+bool isRequestOfBaton(const ServerSession &one)
+{
+    return one.statement == u"FLUSH GENERAL LOGS";
+}
+
 Result<EndedSessions> endClientSessions(Session &session, const ServerVersion &version, Unacknowledged commits)
 {
     BATON_TRY(sessions, sessionsOf(session));
@@ -275,6 +280,11 @@ Result<EndedSessions> endClientSessions(Session &session, const ServerVersion &v
         }
         refused.insert(one.id, describeWork(titleOf(one), one.seconds));
         all << refused.value(one.id);
+    }
+    // On MariaDB, commits queue behind Baton's own request for an acknowledgement. They hold up read_only even after a KILL.
+    for (const ServerSession &one : std::as_const(sessions.list)) {
+        if (version.isMariaDb() && result.complete && refused.isEmpty() && isRequestOfBaton(one))
+            (void)killSession(session, one.id);
     }
     if (refused.isEmpty())
         return result;

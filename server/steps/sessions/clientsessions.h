@@ -19,6 +19,8 @@ struct ServerSession {
 };
 
 bool awaitsAcknowledgement(const ServerSession &one);
+/// See requestAcknowledgement().
+bool isRequestOfBaton(const ServerSession &one);
 /// While such a statement waits, no new write can begin.
 bool waitsToSetReadOnly(const ServerSession &one);
 
@@ -48,7 +50,7 @@ struct EndedSessions {
 enum class Unacknowledged { SparedUntilClosed, Ended };
 
 /// Ends the sessions of clients, but not those of replication, of the server itself or of
-/// Baton's own account. Of the sessions that may not be ended, only those that hold a lock are
+/// Baton's own account, except its requests for an acknowledgement. Of the sessions that may not be ended, only those that hold a lock are
 /// named, where the server tells that (MySQL 8.0 and later). Their statements are never named.
 Result<EndedSessions> endClientSessions(Session &session, const ServerVersion &version, Unacknowledged commits);
 

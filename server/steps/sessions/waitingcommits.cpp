@@ -20,11 +20,6 @@ bool isDumpThread(const ServerSession &one)
     return one.command.startsWith(u"Binlog Dump");
 }
 
-bool isRequestOfBaton(const ServerSession &one)
-{
-    return one.statement == u"FLUSH GENERAL LOGS";
-}
-
 /// A session in a commit group can show many states, so only those count as safe that no committing session has.
 bool mayBeCommitting(const ServerSession &one)
 {
