@@ -104,7 +104,9 @@ bool WriterClaims::isOutdated(const PublishedMaster &entry) const
 WriterClaims::Verdict WriterClaims::judge(const Cluster &cluster, const InstanceKey &published, Mono since) const
 {
     QList<ServerPtr> writers = cluster.servers;
-    writers.removeIf([this](const ServerPtr &server) { return !isAtTheTop(*server) || !isWriter(server->key()); });
+    writers.removeIf([&](const ServerPtr &server) {
+        return !isAtTheTop(*server) || !isWriter(server->key()) || isStranger(cluster, *server);
+    });
     if (writers.size() > 1)
         return twoClaimants(writers.at(0)->key(), writers.at(1)->key());
     if (writers.isEmpty() || writers.first()->key() == published || writers.first()->observation.lastComplete < since
