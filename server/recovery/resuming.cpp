@@ -19,17 +19,30 @@ namespace baton {
 
 namespace {
 
-/// Whether all steps of a change by hand are done, and only its end was not recorded.
-bool isComplete(const UnfinishedPlan &left)
+/// Whether a change has done its work, and only the end was not recorded. Its command may have reported success then.
+bool isComplete(ServerJobs &jobs, const UnfinishedPlan &left)
 {
-    if (!left.plan.isChange() || left.plan.isSwitch())
-        return false;
-    qsizetype steps = 0;
+    const auto hasState = [&left](const Step &step, StepState state) {
+        return std::ranges::any_of(left.steps,
+                                   [&](const StepRecord &one) { return one.step.id == step.id && one.state == state; });
+    };
+    QList<Step> open;
     for (const Stage &stage : left.plan.stages)
-        steps += stage.steps.size();
-    const auto done = std::count_if(left.steps.cbegin(), left.steps.cend(),
-                                    [](const StepRecord &one) { return one.state == StepState::Done; });
-    return done == steps;
+        open << stage.steps;
+    open.removeIf([&](const Step &step) { return hasState(step, StepState::Done); });
+    const auto isArrival = [&](const Step &step) {
+        if (step.kind != StepKind::PointTo || !hasState(step, StepState::Started))
+            return false;
+        const Instance now = askPeer(jobs, {step.target}).valueOr({});
+        return now.replication.master == step.other && now.replicaRunning();
+    };
+    // A repair ends the downtime and the tags that a replica has from a missed failover.
+    const auto followsMove = [](const Step &step) {
+        return step.kind == StepKind::EndDowntime || step.kind == StepKind::DeleteTag;
+    };
+    if (std::ranges::contains(open, StepKind::PointTo, &Step::kind))
+        open.removeIf(followsMove);
+    return left.plan.isChange() && !left.plan.isSwitch() && std::ranges::all_of(open, isArrival);
 }
 
 /// Whether an old master followed its successor already, so that it may no longer be marked as lost.
@@ -227,9 +240,9 @@ Status recordEndOfRebuildHooks(UnfinishedPlan &left, PlanTable &plans, Wall now)
 }
 
 /// How a plan ends that has no step to finish or to take back; the log tells what is left to an operator. Nothing for all other plans.
-std::optional<PlanState> endWithoutSteps(const UnfinishedPlan &left)
+std::optional<PlanState> endWithoutSteps(ServerJobs &jobs, const UnfinishedPlan &left)
 {
-    if (isComplete(left))
+    if (isComplete(jobs, left))
         return PlanState::Done;
     if (isPastReturn(left) && left.plan.isChange() && !left.plan.successor.isValid() && !hasWholeCopy(left)) {
         // A copy goes on without Baton, or is broken off: that server is read-only and alone in any case.
@@ -282,11 +295,11 @@ bool Recoverer::resume(const UnfinishedPlan &found)
     UnfinishedPlan left = *claimed;
     if (found.haveRebuildHooksSucceeded && !recordEndOfRebuildHooks(left, m_parts.plans, m_parts.clock.wall()).ok())
         return false;
-    if (const std::optional<PlanState> state = endWithoutSteps(left)) {
+    ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
+    if (const std::optional<PlanState> state = endWithoutSteps(jobs, left)) {
         (void)m_parts.plans.closePlan(left.uid, *state, m_parts.clock.wall());
         return false;
     }
-    ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
     const DurabilityRecords durability{m_parts.plans, m_parts.decisions, m_parts.clock, m_parts.nodeHost};
     const FleetPtr fleet = m_parts.watch.fleet();
     const Course course =
