@@ -3,6 +3,7 @@
 // What happens when a successor did not say whether it accepts writes.
 #include "model/durability/masterchange.h"
 #include "server/plans/planrunner.h"
+#include "server/steps/writes/writegate.h"
 
 namespace baton {
 
@@ -61,6 +62,18 @@ std::optional<PlanRunner::Next> PlanRunner::settleEarlyAttach(const QList<Ended>
     return Next::Stop;
 }
 
+/// Whether a replica of the old master replicates from the candidate now. The plan has not repointed any yet, so somebody has finished the
+/// promotion.
+static bool hasGainedReplica(ServerJobs &jobs, const Plan &plan, const Plan &revision)
+{
+    return std::ranges::any_of(plan.peers, [&](const Peer &peer) {
+        if (peer.key == plan.successor || std::ranges::contains(revision.replicas, peer.key, &ReplicaAccount::key))
+            return false;
+        const Replication link = askPeer(jobs, peer).valueOr({}).replication;
+        return link.master == plan.successor && link.ioThread == ThreadState::Running;
+    });
+}
+
 /// A promotion that may have happened is not rolled back. Under a policy or in a switchover, the other replicas have left the old master,
 /// so the candidate stays. Another failover promotes a different replica if it can, and the delegate keeps the first one read-only.
 /// Nothing if the plan has to end.
@@ -86,6 +99,8 @@ std::optional<PlanRunner::Next> PlanRunner::settleDoubt(int index, const Ended &
     }
     const bool hasNoOther = !again.ok() && (isResumed || again.error().reason.code() == u"no-candidate");
     if (mayHaveHappened && hasNoOther && m_delegate.stillStands().ok())
+        return keepCandidate();
+    if (again.ok() && hasGainedReplica(m_jobs, m_result.plan, *again))
         return keepCandidate();
     if (!m_delegate.keepsClosed(m_result.plan.successor))
         return std::nullopt;
