@@ -35,7 +35,7 @@ bool MemoryLife::isSilenced(const QString &host) const
         || m_rules.strangers.contains(host);
 }
 
-/// An alert about a server that is down stands for the replicas that wait for it.
+/// An alert about a server that is down or unreachable stands for the replicas that wait for it.
 bool MemoryLife::hasOpenAlert(const QString &host, const Seen &seen) const
 {
     const QStringList open = m_site.openAlerts();
@@ -43,7 +43,8 @@ bool MemoryLife::hasOpenAlert(const QString &host, const Seen &seen) const
         return open.contains(u"alert.problem "_s + one) || open.contains(u"alert.replica "_s + one);
     };
     const QString source = seen.servers.contains(host) ? seen.servers.at(host).link.source.host : QString();
-    const bool waitsForSource = m_world.hosts.contains(source) && isBroken(source, seen);
+    const bool waitsForSource =
+        m_world.hosts.contains(source) && (isBroken(source, seen) || seen.servers.at(source).isCutFromBaton);
     const bool isOneOfWriters = seen.writers.contains(host) && std::ranges::any_of(seen.writers, isPaged);
     return isPaged(host) || isOneOfWriters || (waitsForSource && (isPaged(source) || isSilenced(source)));
 }

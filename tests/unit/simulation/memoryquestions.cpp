@@ -156,7 +156,7 @@ void MemoryLife::settle()
     m_outside.remove(seen.master);
     m_candidates.remove(seen.master);
     m_aboutToPromote.clear();
-    m_lastMaster = seen.master;
+    m_lastMaster = m_rules.lastPromoted = seen.master;
     m_replicating = seen.followers() << seen.master;
     m_replicating.removeOne(m_drained);
     m_mayAcceptLoss = false;
