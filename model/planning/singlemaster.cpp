@@ -26,14 +26,14 @@ static Error secondMaster(const InstanceKey &master)
         {master.toString()});
 }
 
-/// The members without a source that still had one when the master last took writes. `withOldMaster`: also the read-only one that a
-/// switchover has yet to attach.
-static QList<ServerPtr> detachedLately(const Cluster &cluster, bool withOldMaster = false)
+/// The members without a source that still had one when the master last took writes, and the read-only old master of a switchover since
+/// which it has taken none.
+static QList<ServerPtr> detachedLately(const Cluster &cluster)
 {
     QList<ServerPtr> found = cluster.relatives;
     found.removeIf([&](const ServerPtr &one) {
         const ClusterMember *member = memberOf(cluster, one->key());
-        const bool awaitsAttach = member && withOldMaster && member->wasReplicating && one->instance.readOnly;
+        const bool awaitsAttach = member && member->wasReplicating && one->instance.readOnly;
         return !member || (member->standing != MemberStanding::Replica && !awaitsAttach)
             || one->key() == cluster.record->master || one->instance.replication.master.isValid()
             || one->instance.belongsToGroup() || identify(cluster, *one) != Identity::Member;
@@ -143,7 +143,7 @@ Status checkMajority(const Cluster &cluster, const Server &master)
 
 Status checkDetachedHaveNoMore(const Cluster &cluster, const Server &master, const QList<ServerPtr> &holders)
 {
-    for (const ServerPtr &server : detachedLately(cluster, true)) {
+    for (const ServerPtr &server : detachedLately(cluster)) {
         const QString more = divergenceFrom(holders, server->instance).value_or(Divergence()).gtids;
         // Errant transactions from its time as a replica are no reason to refuse a failover.
         const auto counts = [&](const QString &gtids) {
