@@ -295,7 +295,7 @@ private:
         RecordUpdates parts;
         for (const InstanceKey &key : m_tree->otherMasters) {
             const ClusterPtr tree = m_fleet.clusterOf(key);
-            if (tree->record->splitFrom != m_record.id || tree->record->master != key || !isLeftFor(*tree))
+            if (tree->record->splitFrom != m_record.id || tree->record->master != key)
                 continue;
             for (const ServerPtr &server : tree->servers)
                 m_record.members.insert(server->key(), newMember(*server));
