@@ -329,7 +329,7 @@ Answer setGlobal(MemoryServer &server, const QString &name, const QString &value
         if (!server.stands())
             return refused(memoryWords(server).mustStand,
                            u"This operation cannot be performed as you have a running slave"_s);
-        server.applied = fromMariaDb(value);
+        server.applied = value == u"@@gtid_current_pos" ? server.position() : fromMariaDb(value);
         server.link.applierError.clear();
         return done();
     }

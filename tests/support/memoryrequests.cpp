@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // How a request travels to a server of a MemoryFleet, runs there, and waits.
+#include "server/core/log.h"
 #include "tests/support/memoryfleet.h"
 
 #include <QRegularExpression>
@@ -271,6 +272,8 @@ Answer MemoryFleet::start(MemoryServer &server, MemoryConnection &connection, co
     Answer result = execute(server, connection, statement);
     if (!statement.changesServer() || isWaiting(result))
         return result;
+    if (static const bool isTraced = qEnvironmentVariableIsSet("BATON_LIFE"); isTraced)
+        logInfo(u"%1 runs for %2: %3"_s.arg(server.key.host, connection.origin.user, statement.text));
     replicate();
     connection.hasEffect = !result.error;
     return result.error ? result : finish(server, connection, statement);

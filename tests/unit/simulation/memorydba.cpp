@@ -47,9 +47,8 @@ bool MemoryLife::runSql(const QString &host, QString statements)
 void MemoryLife::attachBySql(const QString &host, const QString &source)
 {
     const MemoryServer server = m_world.servers.state(host);
-    const QString position = server.isMariaDb() && !server.link.exists()
-        ? u"SET GLOBAL gtid_slave_pos = '%1'; "_s.arg(toMariaDb(server.position()))
-        : QString();
+    const QString position =
+        server.isMariaDb() && !server.link.exists() ? u"SET GLOBAL gtid_slave_pos = @@gtid_current_pos; "_s : QString();
     const QString change = u"CHANGE REPLICATION SOURCE TO SOURCE_HOST='%1', SOURCE_PORT=3306, SOURCE_AUTO_POSITION=1"_s;
     (void)runSql(host,
                  u"SET GLOBAL rpl_semi_sync_source_enabled = OFF; STOP REPLICA; %1%2; START REPLICA"_s.arg(
@@ -81,7 +80,9 @@ bool MemoryLife::isSafeToPromote(const QString &candidate)
             && ((host == m_aboutToPromote && m_service && !m_service->isKilled())
                 || awaitsPromotion(m_world.servers.state(host)));
     };
-    return seen.servers.contains(candidate) && seen.writers.isEmpty() && isAllowed
+    // Nor has Baton been suspended in the moment between its last check and sending the candidate a new source.
+    const bool isBeingRepointed = m_aboutToRepoint.contains(candidate) && steadyNow() <= m_batonWakes;
+    return seen.servers.contains(candidate) && seen.writers.isEmpty() && isAllowed && !isBeingRepointed
         && std::ranges::none_of(m_world.hosts, isBeingPromoted) && !seen.servers.at(candidate).link.lacksRest
         && std::ranges::none_of(seen.hanging, mayWrite) && std::ranges::none_of(seen.servers, hasMore);
 }

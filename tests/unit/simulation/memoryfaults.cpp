@@ -32,6 +32,10 @@ void MemoryLife::reachMoment(const QString &host, const QString &request, bool i
     const bool promotes = request.contains(u"read_only = OFF");
     if (promotes)
         m_aboutToPromote = isSent ? QString() : host;
+    if (request.contains(u"CHANGE ") && !isSent)
+        m_aboutToRepoint << host;
+    else
+        m_aboutToRepoint.remove(host);
     if (promotes || request.contains(u"'//"))
         m_candidates << host;
     if (m_atEachChange && m_world.hosts.contains(host))

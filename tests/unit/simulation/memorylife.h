@@ -294,6 +294,7 @@ private:
     QSet<QString> m_outside;                     ///< servers that were away, until they follow again
     QHash<QString, Mono> m_attachedBySql;        ///< see MemoryServer::linkChangedAt
     QString m_aboutToPromote;                    ///< Baton has decided to make it writable, and has yet to send that
+    QSet<QString> m_aboutToRepoint;
     QSet<QString> m_candidates;            ///< Baton has begun to promote them, and they are neither master nor replica
     QSet<QString> m_forgotten;             ///< Baton finds them again only below a server that it knows
     QSet<QString> m_leftBehind;            ///< those of them that a restore has made Baton forget about

@@ -157,8 +157,9 @@ void MemoryLife::settle()
     m_candidates.remove(seen.master);
     m_aboutToPromote.clear();
     m_lastMaster = m_rules.lastPromoted = seen.master;
-    m_replicating = seen.followers() << seen.master;
+    m_replicating = seen.followers();
     m_replicating.removeOne(m_drained);
+    m_replicating << seen.master;
     m_mayAcceptLoss = false;
     m_rules.forcedOut.clear();
     if (m_marked != seen.master) // a recovery may replace its downtime

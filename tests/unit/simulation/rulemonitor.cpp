@@ -70,6 +70,9 @@ void RuleMonitor::seeSource(const MemoryServer &server)
 {
     const QString &source = server.link.source.host;
     const QString before = std::exchange(m_sources[server.key.host], source);
+    if (!before.isEmpty() && source.isEmpty()
+        && m_writable.contains(server.key.host)) // it may have been a writable replica
+        ++m_counts.promotions[server.key.host];
     if (before != source && before == promotedBySql && m_masters.contains(before) && m_sources.contains(source)
         && m_sources.value(source).isEmpty())
         violations << u"Baton moved %1 from the master %2 to %3"_s.arg(server.key.host, before, source);
