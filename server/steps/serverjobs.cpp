@@ -81,7 +81,7 @@ Status PermittedSession::execute(const QString &statement)
     m_askedWithLock.reset();
     if (m_permit)
         BATON_CHECK(m_permit());
-    if (m_isGivenUp)
+    if (m_isGivenUp || std::chrono::steady_clock::now() > m_limit.load())
         return givenUp();
     if (m_exclusive && m_exclusive != m_session->opened())
         return Error{ErrorCode::Unreachable,

@@ -42,6 +42,8 @@ public:
     bool lacksUserLocks() const { return m_lacksUserLocks; }
     /// Breaks the connection, and makes no new one. Any thread.
     void giveUp();
+    /// No statement that changes the server is sent later. After a suspension, its thread may wake before the one that would give up.
+    void limitTo(Duration time) { m_limit = std::chrono::steady_clock::now() + time + 1s; }
     /// Like beginExclusive(), in the next request. If another session has the lock, the server skips the rest of that request, which that
     /// session might block; it is sent again once the lock is taken.
     void takeLockInNextRequest() { m_takesLockNext = true; }
@@ -73,6 +75,7 @@ private:
     std::optional<std::chrono::steady_clock::time_point> m_lockedOn; ///< as m_exclusive, but it outlasts endExclusive()
     bool m_lacksUserLocks = false;
     std::atomic<bool> m_isGivenUp = false;
+    std::atomic<std::chrono::steady_clock::time_point> m_limit = std::chrono::steady_clock::time_point::max();
     const std::function<void()> m_cancel = m_session->canceller();
     Permit m_permit;
     bool m_takesLockNext = false;
@@ -150,6 +153,8 @@ public:
     {
         auto call = std::make_shared<Call<Reply>>();
         const std::shared_ptr<ServerJob> job = take(key, kind);
+        budget += job->roundTrips(kLoginRoundTrips);
+        job->link.limitTo(budget);
         m_pool.post([call, job, work = std::move(work)] {
             if (job->opening.valid())
                 job->opening.wait();
@@ -163,10 +168,10 @@ public:
         });
         std::unique_lock lock(call->mutex);
         const auto hasReply = [&call] { return call->reply.has_value(); };
-        budget += job->roundTrips(kLoginRoundTrips);
-        Duration wait = budget;
-        while (!call->done.wait_for(lock, wait, hasReply) && mayGoOn && mayGoOn())
+        for (Duration wait = budget; !call->done.wait_for(lock, wait, hasReply) && mayGoOn && mayGoOn();) {
             wait = 100ms;
+            job->link.limitTo(wait);
+        }
         if (hasReply()) {
             give(key, job);
             return std::move(*call->reply);

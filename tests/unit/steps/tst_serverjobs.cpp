@@ -94,6 +94,18 @@ private Q_SLOTS:
         }
     }
 
+    void noChangeIsSentAfterTheTimeLimit()
+    {
+        auto made = std::make_unique<ScriptedSession>();
+        const ScriptedSession &script = made->then({});
+        PermittedSession session(std::move(made));
+        session.limitTo(-1min);
+        QVERIFY(session.execute(QStringLiteral("DO 1")).error().code == ErrorCode::Timeout);
+        session.limitTo(1min);
+        QVERIFY(session.execute(QStringLiteral("DO 2")).ok());
+        QCOMPARE(script.asked(), QStringList{QStringLiteral("DO 2")});
+    }
+
     void aRefusedPrefetchDoesNotFailTheRequest()
     {
         auto made = std::make_unique<ScriptedSession>();
