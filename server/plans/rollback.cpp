@@ -117,6 +117,8 @@ bool PlanRunner::undoOnServer(StepRecord &record, StepState was)
     if (!outcome.status.ok() || outcome.isIncomplete)
         m_unrestored.prepend(record);
     if (!outcome.status.ok()) {
+        if (outcome.status.error().code == ErrorCode::Refused) // somebody may just have promoted that server
+            m_masterTrustedUntil = kNever;
         m_result.errors.append(describeFailedUndo(m_result.plan, record.step, outcome));
         return false;
     }
