@@ -94,7 +94,8 @@ bool mayTakeAlias(const Cluster &tree, const Server &holder, const FleetSnapshot
     if (tree.find(holder.key()))
         return true;
     if (tree.record && held->record && familyOf(*tree.record) == familyOf(*held->record))
-        return tree.record == held->record && tree.find(tree.record->master) && !root->instance.readOnly;
+        return tree.record == held->record && tree.find(tree.record->master) && root->observation.valid()
+            && !root->instance.readOnly;
     if (isLostInRecovery(holder.marks) || holder.instance.suggestedClusterAlias != root->instance.suggestedClusterAlias)
         return true;
     const auto responds = [](const ServerPtr &one) { return one->observation.valid(); };
