@@ -141,22 +141,37 @@ StepOutcome PlanRunner::mayMakeWritable(const InstanceKey &server)
     return {Error{ErrorCode::Refused, confirmed.error().message}, confirmed.error().message};
 }
 
-/// If a switchover has stalled, somebody may have ended the outage on the old master. Asking it always would lengthen every outage.
+/// The members that were further down than the old master's replicas. They count as masters only without their source.
+static QList<Peer> peersFurtherDown(const Plan &plan, const ClusterRecord &record)
+{
+    QList<Peer> peers;
+    for (const auto &[key, member] : record.members.asKeyValueRange()) {
+        if (member.wasReplicating && member.source != plan.oldMaster && key != plan.oldMaster
+            && !std::ranges::contains(plan.peers, key, &Peer::key))
+            peers << Peer{.key = key, .wasWritableReplica = true};
+    }
+    return peers;
+}
+
+/// If a plan has stalled, somebody may have ended the outage on a server that the plan does not change, or on the old master of a
+/// switchover. Asking those always would lengthen every outage.
 QList<Peer> PlanRunner::peersFor(const Step &step) const
 {
     constexpr int kUsualRoundTrips = 20;
     const Plan &plan = m_result.plan;
     const auto isLongAgo = [&](const StepRecord &one) {
-        return changesReadOnly(one.step.kind) && one.step.target == plan.oldMaster
+        return (!plan.isSwitch() || (changesReadOnly(one.step.kind) && one.step.target == plan.oldMaster))
             && m_records.clock.wall() - one.ended > 500ms + kUsualRoundTrips * m_jobs.roundTripTo(step.target);
     };
-    const bool hasStalled =
-        step.kind == StepKind::SetWriteable && plan.isSwitch() && std::ranges::any_of(m_done, isLongAgo);
-    if (!hasStalled)
+    if (step.kind != StepKind::SetWriteable || !replacesMaster(plan) || std::ranges::none_of(m_done, isLongAgo))
         return plan.peers;
+    const std::optional<ClusterRecord> record = m_records.plans.clusterRecord(plan.clusterId).valueOr({}).record;
+    const QList<Peer> peers = plan.peers + peersFurtherDown(plan, record.value_or(ClusterRecord()));
+    if (!plan.isSwitch())
+        return peers;
     // While the candidate is silent too, Baton itself may be cut off, and the old master's silence shows nothing.
     const bool isCutOff = !askPeer(m_jobs, {.key = step.target, .mustRespond = true}).ok();
-    return plan.peers + QList{Peer{.key = plan.oldMaster, .mustRespond = isCutOff}};
+    return peers + QList{Peer{.key = plan.oldMaster, .mustRespond = isCutOff}};
 }
 
 /// Comes first in a rollback. Otherwise both servers could have the record of a master.
