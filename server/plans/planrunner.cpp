@@ -396,6 +396,15 @@ struct PlanRunner::Beginning {
     StepRecord *record; ///< null once carryOut() no longer waits for the step
 };
 
+/// Only a co-master gets a source while it is writable. Any other server has restarted since the plan saw it read-only, or somebody has
+/// promoted it.
+static Status checkIsStillReadOnly(const Plan &plan, const Step &step, const QJsonObject &prior)
+{
+    if (step.kind != StepKind::Attach || plan.method == MoveMethod::CoMaster || prior[u"readOnly"].toBool())
+        return Done{};
+    return Error{ErrorCode::Refused, QStringLiteral("%1 accepts writes again").arg(step.target.toString())};
+}
+
 StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
 {
     if (step.kind == StepKind::SetWriteable && !m_former.isEmpty()) {
@@ -418,6 +427,7 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
                 const std::lock_guard lock(beginning->mutex);
                 if (beginning->record == nullptr)
                     return Error{ErrorCode::Timeout, QStringLiteral("its time limit has passed"), 0};
+                BATON_CHECK(checkIsStillReadOnly(m_result.plan, beginning->record->step, prior));
                 beginning->record->prior = prior;
                 return begin(*beginning->record);
             },

@@ -278,9 +278,6 @@ StepOutcome carryOut(ServerJob &job, const Task &task)
     if (task.deadline.passed(task.clock.now()))
         return failed(
             {ErrorCode::Timeout, QStringLiteral("%1 responded too late").arg(job.instance.key.toString()), 0});
-    if (attachesBeforePromotion(task.step) && !job.instance.readOnly)
-        return failed(
-            {ErrorCode::Refused, QStringLiteral("%1 accepts writes again").arg(job.instance.key.toString()), 0});
     QJsonObject prior = priorOf(job.instance, row.reads);
     if (task.step.kind == StepKind::Drain)
         prior.insert(QStringLiteral("gtidOnly"), keepsGtidOnly(job));
