@@ -366,8 +366,8 @@ QString MemoryLife::problemsAbout(const QString &host) const
     QString text;
     for (const ClusterProblem &problem : problemsOfCluster()) {
         if (problem.servers.contains(InstanceKey{host, 3306}))
-            text += u" (%1) %2 %3"_s.arg(problem.what.code(), toSentence(problem.what),
-                                         toSentence(problem.consequences.value(0)));
+            text += u" (%1) %2 %3 %4"_s.arg(problem.what.code(), toSentence(problem.what),
+                                            toSentence(problem.consequences.value(0)), toSentence(problem.action));
     }
     return text;
 }
