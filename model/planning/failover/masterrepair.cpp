@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/failover/masterrepair.h"
+#include "model/membership/clusterrecord.h"
 
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
@@ -63,6 +64,21 @@ Status checkHasItsAlias(const Cluster &cluster, const Server &master)
         {master.key().toString(), cluster.aliasHolder});
 }
 
+/// A server that Baton cannot reach may have been promoted, if a member has been moved below it since the master last took writes.
+Status checkNoneHasGainedReplicas(const Cluster &cluster, const Server &master)
+{
+    for (const ServerPtr &replica : cluster.servers) {
+        const Replication &link = replica->instance.replication;
+        const ServerPtr source = cluster.find(link.master);
+        const ClusterMember *member = memberOf(cluster, replica->key());
+        if (replica->observation.valid() && link.ioThread == ThreadState::Running && source && member
+            && member->source != link.master && !source->observation.valid())
+            return checkNotAnotherMaster(master.key(), {.key = link.master, .mustRespond = true},
+                                         Error{ErrorCode::Unreachable, {}});
+    }
+    return Done{};
+}
+
 /// Whether a read-only master may be made writeable. Never a replaced one, and never beside another server that takes writes, since there
 /// would be two masters then.
 Status mayTakeWrites(const Cluster &cluster, const Server &master, const FailoverTerms &terms)
@@ -110,7 +126,7 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
     BATON_CHECK(checkIsMaster(cluster, master));
     BATON_CHECK(checkDetachedHaveNoMore(cluster, master, {cluster.find(master.key())}));
     BATON_CHECK(checkAfterRestore(cluster, master));
-    BATON_CHECK(checkMajority(cluster, master));
+    BATON_CHECK(record ? checkMajority(cluster, master) : checkNoneHasGainedReplicas(cluster, master));
     return checkHasSentTransactions(cluster, master);
 }
 
