@@ -153,7 +153,10 @@ QString MemoryLife::brokenPromise(const QStringList &before, const QStringList &
     const QStringList after = foreseeableCodes(problemsOfCluster());
     const auto isUnforeseen = [&](const QString &code) { return !before.contains(code) && !added.contains(code); };
     const QStringList all = foreseeableCodes(problemsAndEffects(m_service->real.assessments.all(), m_world.hosts));
-    const auto isUnfounded = [&](const QString &code) { return !all.contains(code) && !kNeedNotFollow.contains(code); };
+    // A move may end an old problem that the preview expects to stay, as when it finds a damaged relay log.
+    const auto isUnfounded = [&](const QString &code) {
+        return !all.contains(code) && !before.contains(code) && !kNeedNotFollow.contains(code);
+    };
     if (std::ranges::none_of(after, isUnforeseen) && std::ranges::none_of(added, isUnfounded))
         return {};
     QStringList lines{u"the problems were [%1], the preview added [%2], and now they are [%3]"_s.arg(
