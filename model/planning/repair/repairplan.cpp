@@ -93,7 +93,8 @@ Status writeMoveBack(const Change &change, const PendingRepair &repair)
     }
     const ServerPtr present = masterOf(change.fleet, server.key());
     // Somebody may have finished the promotion that Baton has given up.
-    if (present && (present->observation.valid() ? isWritableMaster(*present) : link.ioThread == ThreadState::Running))
+    if (present && present->key() != repair.master
+        && (present->observation.valid() ? isWritableMaster(*present) : link.ioThread == ThreadState::Running))
         return cannotPlan(u"source-may-be-master", QStringLiteral("%1 replicates from %2, which may be a master"),
                           {change.name(), present->key().toString()});
     if (!hasAppliedAll(server.instance) && !(present && present->observation.valid()))
