@@ -149,7 +149,15 @@ static QList<ServerPtr> askMembers(ServerJobs &jobs, const ClusterRecord &record
 
 CurrentMaster askCurrentMaster(ServerJobs &jobs, const ClusterRecord &record, const InstanceKey &down)
 {
-    const QList<ServerPtr> servers = askMembers(jobs, record, record.members.keys(), down);
+    const Mono asked = jobs.clock().now();
+    QList<ServerPtr> servers = askMembers(jobs, record, record.members.keys(), down);
+    // A member that hangs has let the other responses grow old.
+    if (jobs.clock().now() - asked >= 1s) {
+        const auto responding = std::ranges::stable_partition(servers, std::logical_not(), &Server::everSeen);
+        QList<InstanceKey> keys;
+        std::ranges::transform(responding, std::back_inserter(keys), &Server::key);
+        std::ranges::copy(askMembers(jobs, record, keys, {}), responding.begin());
+    }
     const auto ask = [&jobs](const Server &server) {
         const auto query = [version = server.instance.version](ServerJob &job) -> Result<bool> {
             return wasMadeWritable(job.link, version);

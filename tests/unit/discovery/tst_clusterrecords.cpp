@@ -351,19 +351,20 @@ private Q_SLOTS:
         QCOMPARE(f.current().state, MasterState::Changed);
     }
 
-    void aReplicaThatIsDownDoesNotKeepAClusterSplit()
+    void aReplicaThatRemainsDoesNotKeepAClusterSplit()
     {
         F f;
         f.state.put(
             ServerBuilder(u"d"_s, 4).below(u"a"_s).with([&](Server &d) { f.write(1, 10)(d.instance); }).server());
         promoteB(f);
         f.keep();
+        QCOMPARE(f.marks.records.size(), 2);
         f.probe("a", {F::readOnly});
         f.keep();
-        QCOMPARE(f.marks.records.size(), 2);
+        QCOMPARE(f.marks.records.size(), 1);
+        QCOMPARE(f.current().doubt, MasterDoubt::ReplicaRemains);
         f.fail("d");
         f.keep();
-        QCOMPARE(f.marks.records.size(), 1);
         QCOMPARE(f.record("a").master, F::key("b"));
     }
 
