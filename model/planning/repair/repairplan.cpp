@@ -60,19 +60,37 @@ Threads threadsFor(bool ioThread, bool sqlThread)
     return sqlThread ? Threads::Applier : Threads::None;
 }
 
-void writeThreads(const Change &change, const PendingRepair &repair)
+/// Whether it is of use to start the IO thread; an error if not yet. A source that has refused it does so again, except a MariaDB that was
+/// only behind this replica, as after the rollback of a move.
+Result<bool> mayConnect(const Change &change, const PendingRepair &repair)
 {
     constexpr int kFatalError = 1236, kFatalErrorOfMySql8 = 13114;
+    const Instance &replica = change.server->instance;
+    if (replica.replication.lastIoErrno != kFatalError && replica.replication.lastIoErrno != kFatalErrorOfMySql8)
+        return true;
+    const ServerPtr source = masterOf(change.fleet, replica.key), master = change.fleet.find(repair.master);
+    if (!replica.version.isMariaDb() || !replica.usesGtid() || !source || !master || !source->instance.isReplica()
+        || !hasApplied(master->instance, replica.gtidExecuted))
+        return false;
+    BATON_CHECK(answersNow(*source));
+    if (!hasApplied(source->instance, replica.gtidExecuted))
+        return cannotPlan(u"still-applying", QStringLiteral("%1 is still applying its relay log"),
+                          {source->key().toString()});
+    return goneFrom(source->instance, replica) == 0;
+}
+
+Status writeThreads(const Change &change, const PendingRepair &repair)
+{
     const Replication &link = change.server->instance.replication;
-    const bool ioThread =
-        repair.startsIoThread && link.lastIoErrno != kFatalError && link.lastIoErrno != kFatalErrorOfMySql8;
+    BATON_TRY(ioThread, repair.startsIoThread ? mayConnect(change, repair) : Result<bool>(false));
     const bool sqlThread = repair.startsSqlThread && link.lastSqlErrno == 0;
     if (!(ioThread && link.ioThread == ThreadState::Stopped) && !(sqlThread && link.sqlThread == ThreadState::Stopped))
-        return;
+        return Done{};
     // The step also names a thread that still runs, because an earlier STOP may be waiting for it.
     Step &start = addRepairStep(change, StepKind::StartReplication);
     start.text = kKeepsRelayLog;
     start.starts = threadsFor(ioThread, sqlThread);
+    return Done{};
 }
 
 Status writeMoveBack(const Change &change, const PendingRepair &repair)
@@ -87,10 +105,8 @@ Status writeMoveBack(const Change &change, const PendingRepair &repair)
         return Done{};
     }
     // Without GTID, its position in the former source's binary log is lost.
-    if (!server.instance.usesGtid() || mastersAbove(change.fleet, change.destination).contains(server.key())) {
-        writeThreads(change, repair);
-        return Done{};
-    }
+    if (!server.instance.usesGtid() || mastersAbove(change.fleet, change.destination).contains(server.key()))
+        return writeThreads(change, repair);
     const ServerPtr present = masterOf(change.fleet, server.key());
     // Somebody may have finished the promotion that Baton has given up.
     if (present && present->key() != repair.master
@@ -182,10 +198,10 @@ Status writeSource(const Change &change, const PendingRepair &repair)
         return Done{};
     BATON_CHECK(checkIsNotBeingReplaced(source));
     if (isInPlace)
-        writeThreads(change, repair);
-    else if (change.destination.isDetached())
+        return writeThreads(change, repair);
+    if (change.destination.isDetached())
         return change.writer.detach(change.server->key());
-    else if (change.destination.host.isEmpty())
+    if (change.destination.host.isEmpty())
         addRepairStep(change, StepKind::ResetReplication);
     else if (source)
         return repair.isRollback ? writeMoveBack(change, repair) : writeMoveToNewMaster(change, repair, *source);
