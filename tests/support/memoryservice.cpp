@@ -224,7 +224,8 @@ QString MemoryService::becomesQuiet()
 QString MemoryService::described()
 {
     QStringList said{servers.picture()};
-    for (const ServerPtr &server : watch.fleet()->servers) {
+    const FleetPtr fleet = watch.fleet();
+    for (const ServerPtr &server : fleet->servers) {
         const Replication &link = server->instance.replication;
         if (!link.lastIoError.isEmpty() || !link.lastSqlError.isEmpty())
             said << QStringLiteral("%1: %2 %3").arg(server->key().host, link.lastIoError, link.lastSqlError);

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/failover/masterrepair.h"
-#include "model/membership/clusterrecord.h"
 
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
+#include "model/membership/clusterrecord.h"
 #include "model/membership/memberidentity.h"
 #include "model/planning/acknowledgersteps.h"
 #include "model/planning/changes/clusterfence.h"
