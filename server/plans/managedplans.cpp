@@ -166,7 +166,7 @@ QList<Peer> PlanRunner::peersFor(const Step &step) const
     if (step.kind != StepKind::SetWriteable || !replacesMaster(plan) || std::ranges::none_of(m_done, isLongAgo))
         return plan.peers;
     const std::optional<ClusterRecord> record = m_records.plans.clusterRecord(plan.clusterId).valueOr({}).record;
-    const QList<Peer> peers = plan.peers + peersFurtherDown(plan, record.value_or(ClusterRecord()));
+    QList<Peer> peers = plan.peers + peersFurtherDown(plan, record.value_or(ClusterRecord()));
     if (!plan.isSwitch())
         return peers;
     // While the candidate is silent too, Baton itself may be cut off, and the old master's silence shows nothing.
