@@ -263,10 +263,6 @@ PlanRunner::Next PlanRunner::goOnWithout(int index, const QList<Ended> &ended)
         return Next::NewPlan;
     if (const auto next = promotes ? settleEarlyAttach(ended) : std::nullopt)
         return *next;
-    if (promotes && acceptsWritesAllTheSame(ended)) {
-        readSuccessor();
-        return Next::Stage;
-    }
     if (const auto next = promotes && isPromotion(ended) ? settleDoubt(index, ended.first()) : std::nullopt)
         return *next;
     endEarly(index, ended);

@@ -185,7 +185,6 @@ private:
     Duration timeForHandshake(const Step &step);
     void awaitHandshakes();
     static bool isPromotion(const QList<Ended> &ended);
-    bool acceptsWritesAllTheSame(const QList<Ended> &ended);
     std::optional<Next> settleDoubt(int index, const Ended &promotion);
     Next keepCandidate();
     std::optional<Next> settleEarlyAttach(const QList<Ended> &ended);

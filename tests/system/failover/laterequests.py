@@ -25,7 +25,7 @@ needs_root = unittest.skipIf(os.getuid() != 0, "network namespaces need root")
 
 @needs_root
 class LatePromotion(Failover):
-    """Without a policy. The link to n2 fails just as Baton makes it writable, and Baton promotes n3 instead."""
+    """Without a policy. The link to n2 fails just as Baton makes it writable."""
 
     nodes, netns, timeouts = 3, True, "tuned"
     flavors = ("mariadb", "mysql84")
@@ -36,43 +36,44 @@ class LatePromotion(Failover):
         self.baton.api(f"register-candidate/{self.sb.node('n2').address.replace(':', '/')}/prefer")
         self.baton.wait_stored()
 
-    def give_up_promotion(self) -> None:
+    def give_up_request(self) -> None:
         self.link.delay("SET GLOBAL read_only = OFF", then=self.link.cut)
         self.sb.fault("n1", "kill9")
         self.wait(self.link.has_delayed.is_set, LIMIT, "n2 is not promoted")
         self.wait(lambda: self.successful("n1"), LIMIT, "the failover does not go on")
-        self.assertTrue(servers.writeable(self.sb.node("n3")))
+        self.assertFalse(servers.writeable(self.sb.node("n3")))
 
-    def assert_has_no_effect(self) -> None:
+    def assert_is_promoted_by_a_new_request(self) -> None:
         candidate = self.sb.node("n2")
-        session = candidate.value("SELECT IS_USED_LOCK('baton-change')")
-        self.assertIsNotNone(session, "nothing tells which session has sent the request")
+        self.assertIsNotNone(candidate.value("SELECT IS_USED_LOCK('baton-change')"), "nothing tells which session has sent the request")
         self.link.mend()
-        self.wait(lambda: not candidate.sql(f"SELECT ID FROM information_schema.PROCESSLIST WHERE ID = {session}"), 30,
-                  "Baton does not end that session")
+        self.assertEqual(self.settled(60).name, "n2")
+        candidate.sql("SET GLOBAL read_only = ON")
         self.link.deliver()
         self.assertFalse(servers.writeable(candidate))
+        candidate.sql("SET GLOBAL read_only = OFF")
 
     def test_the_connection_is_reset_and_the_session_is_ended(self):
-        self.give_up_promotion()
+        self.give_up_request()
         self.wait(self.link.was_reset.is_set, 10, "the kernel would send the request again")
-        self.assert_has_no_effect()
+        self.assert_is_promoted_by_a_new_request()
 
     def test_the_next_process_ends_the_session(self):
-        self.give_up_promotion()
+        self.give_up_request()
         self.baton.kill9()
         self.baton.start()
-        self.assert_has_no_effect()
+        self.assert_is_promoted_by_a_new_request()
 
-    def test_a_request_that_arrives_first_is_fenced_by_the_next_process(self):
-        candidate = self.sb.node("n2")
-        self.give_up_promotion()
+    def test_a_request_that_arrives_first_makes_no_second_master(self):
+        self.give_up_request()
         self.baton.kill9()
         self.link.mend()
         self.link.deliver()
-        self.assertTrue(servers.writeable(candidate))
-        self.baton.start()
-        self.wait(lambda: not servers.writeable(candidate), 30, "n2 is not fenced")
+        with self.sb.writer(rate=50) as writer:
+            writer.await_ack(now(), 30, node="n2")
+            self.baton.start()
+            self.assertEqual(self.settled(60).name, "n2")
+        self.assertEqual(writer.lost("n2"), [])
 
     def test_a_process_that_dies_leaves_no_request_behind(self):
         self.link.delay("SET GLOBAL read_only = OFF")

@@ -67,24 +67,29 @@ private Q_SLOTS:
         }
     }
 
-    void aSuccessorThatDoesNotSayWhetherItTakesWritesIsKeptClosed_data()
+    void anotherIsPromotedOnlyIfTheCandidateSaysThatItIsReadOnly_data()
     {
-        QTest::addColumn<bool>("isBack");
-        QTest::newRow("another one is promoted") << false;
-        QTest::newRow("the old master is back") << true;
+        QTest::addColumn<bool>("responds");
+        QTest::addColumn<bool>("isOldMasterBack");
+        QTest::addColumn<QString>("successor");
+        QTest::newRow("it is read-only") << true << false << "c";
+        QTest::newRow("it is read-only, and the old master is back") << true << true << "";
+        QTest::newRow("it does not respond") << false << false << "b";
+        QTest::newRow("it does not respond, and the old master is back") << false << true << "";
     }
-    void aSuccessorThatDoesNotSayWhetherItTakesWritesIsKeptClosed()
+    void anotherIsPromotedOnlyIfTheCandidateSaysThatItIsReadOnly()
     {
-        QFETCH(bool, isBack);
+        QFETCH(bool, responds);
+        QFETCH(bool, isOldMasterBack);
+        QFETCH(QString, successor);
         PlanTown town;
         town.servers.write(u"a"_s, 3);
         town.servers.kill(u"a"_s);
-        town.servers.with(u"c"_s, [](MemoryServer &c) { c.commit(); });
-        QList<InstanceKey> guarded;
+        QList<InstanceKey> fenced;
         int asked = 0;
-        town.hand.questions.keepClosed = [&guarded](const InstanceKey &successor) { guarded << successor; };
+        town.hand.questions.keepClosed = [&fenced](const InstanceKey &candidate) { fenced << candidate; };
         town.hand.questions.stillStands = [&]() -> Status {
-            if (++asked > 1 && isBack)
+            if (++asked > 1 && isOldMasterBack)
                 return Error{ErrorCode::Conflict, u"a:3306 responds again"_s, 0};
             return Done{};
         };
@@ -93,16 +98,15 @@ private Q_SLOTS:
                 return Error{ErrorCode::Conflict, u"nothing was learnt"_s, 0};
             return promotionOf(town, "c", "d");
         };
-        Plan plan = promotionOf(town, "b", "c");
-        plan.stages.prepend(stage({hooksStep(90, "A")}, true));
+        whenStep(town, StepKind::SetWriteable, StepState::Failed,
+                 [&] { town.servers.with(u"b"_s, [responds](MemoryServer &b) { b.isCutFromBaton = !responds; }); });
         town.servers.loseAnswer(kOpening, false);
-        const Execution end = town.hand.execute(plan);
-        QCOMPARE(guarded, QList{key("b")});
-        QCOMPARE(end.successful, !isBack);
-        QCOMPARE(town.servers.picture(), isBack ? u"(b<a) (c<a) (d<a)"_s : u"(b<a) (c*<a) d<c"_s);
-        if (!isBack)
-            QCOMPARE(end.successorBinlog.position, 404); // its own place, and not that of the first one
-        QCOMPARE(town.hand.passed - town.hand.takenBack, isBack ? 0 : 2); // the old master may take writes again
+        const Execution end = town.hand.execute(promotionOf(town, "b", "c"));
+        QCOMPARE(end.successful ? end.plan.successor.host : QString(), successor);
+        QCOMPARE(fenced.contains(key("b")), successor != u"b");
+        QCOMPARE(town.servers.picture().contains(u"c*"), successor == u"c");
+        QCOMPARE(end.errors.contains(u"a:3306 responds again"_s), isOldMasterBack);
+        QCOMPARE(town.hand.passed > town.hand.takenBack, !isOldMasterBack); // the old master may take writes again
     }
 
     void aSwitchWhoseSuccessorDoesNotAnswerIsNotRolledBack()

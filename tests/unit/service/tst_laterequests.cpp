@@ -65,7 +65,7 @@ private Q_SLOTS:
                                                                     const LinkOptions &options) {
                 return std::make_unique<AnnouncingSession>(direct(key, options), [&, key](const QString &statement) {
                     if (statement.endsWith(u"read_only = OFF") && key.host == u"b" && !isCut.exchange(true))
-                        site.set(key.host, &MemoryServer::isFar, true);
+                        site.set(key.host, &MemoryServer::isCutFromBaton, true);
                 });
             };
         };
@@ -74,13 +74,14 @@ private Q_SLOTS:
         site.servers.deliverLate(10s);
         site.servers.kill(u"a"_s);
         QVERIFY(site.service->until([&] { return site.service->recorded().value(0).successful; }));
-        QVERIFY(isCut && site.servers.picture().contains(u"c*"));
+        QVERIFY(isCut && !site.servers.picture().contains(u"c*"));
         if (restarts)
             site.start(DurabilityPolicy::Unmanaged);
         VirtualTime::pass(5s);
-        site.set(u"b"_s, &MemoryServer::isFar, false);
+        site.set(u"b"_s, &MemoryServer::isCutFromBaton, false);
         VirtualTime::pass(30s);
         QCOMPARE(site.servers.mostWriters(), 1);
+        QCOMPARE(site.servers.picture(), u"b* c<b"_s);
     }
 
     void aStopThatOutlastsItsStepIsRepaired()
