@@ -6,15 +6,19 @@ A fault makes the condition of an `if` never true or always true, or leaves out 
 """
 
 import argparse
+import json
 import os
 import random
 import sys
 from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import asdict
 
 from mutation import trials
 from mutation.faults import Fault
-from mutation.sources import AREAS, area_of, lines_changed_since, update_copy
+from mutation.sources import AREAS, COPY, area_of, lines_changed_since, update_copy
+
+CANDIDATES = COPY / "candidates.json"  # as they were before the build, during which the sources may change
 
 
 def parse() -> argparse.Namespace:
@@ -42,17 +46,24 @@ def drawn(faults: list[Fault], seed: int, count: int) -> list[Fault]:
     return [fault for fault in faults if fault in chosen]
 
 
+def chosen_faults(options: argparse.Namespace) -> list[Fault]:
+    """Also updates the copy."""
+    faults = [fault for fault in update_copy() if not options.where or any(is_named(fault, word) for word in options.where)]
+    if options.since:
+        changed = {path: lines_changed_since(options.since, path) for path in {fault.path for fault in faults}}
+        faults = [fault for fault in faults if fault.line in changed[fault.path]]
+    if not faults:
+        sys.exit(f"There is no fault in {', '.join(options.where) or 'the changed lines'}; see ./dev mutate --help.")
+    return faults
+
+
 def main() -> int:
     options = parse()
-    candidates = [fault for fault in update_copy() if not options.where or any(is_named(fault, word) for word in options.where)]
-    if options.since:
-        changed = {path: lines_changed_since(options.since, path) for path in {fault.path for fault in candidates}}
-        candidates = [fault for fault in candidates if fault.line in changed[fault.path]]
-    if not candidates:
-        sys.exit(f"There is no fault in {', '.join(options.where) or 'the changed lines'}; see ./dev mutate --help.")
     if options.targets:
+        CANDIDATES.write_text(json.dumps([asdict(fault) for fault in chosen_faults(options)]))
         print("baton", *(f"tst_unit_{module}" for module in options.module))
         return 0
+    candidates = [Fault(**fields) for fields in json.loads(CANDIDATES.read_text())]
     faults = drawn(candidates, options.seed, options.count)
     print(f"seed {options.seed}: {len(faults)} of {len(candidates)} faults", flush=True)
     reaching = trials.tests_by_fault(options.module, options.jobs)

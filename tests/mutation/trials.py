@@ -22,7 +22,8 @@ MODULES = ["api", "background", "cli", "decisions", "discovery", "durability", "
            "simulation", "steps", "usecases", "wiring"]
 BIN = COPY / "build/dev/bin"
 MEASURED = COPY / "build/reached"
-HANG_SECONDS = 1200
+HANG_SECONDS = 300
+LONG_TABLES = {"livesThatHaveFoundAFaultEndWell"}  # each of their rows counts as a test, because no time limit would cover all
 MEMORY_LIMIT = 16 << 30  # of address space; a fault can make a list grow without end
 
 
@@ -68,6 +69,12 @@ def measure(test: Test) -> bool:
     return bool(passed)
 
 
+def rows_of(module: str, name: str, function: str) -> list[str]:
+    """As Qt Test's command line names them."""
+    listed = subprocess.check_output([*command_of(module), "-datatags"], cwd=COPY, env=environment_of(name), text=True)
+    return [f"{function}:{flavor}:{row}" for row, flavor in re.findall(rf"^{name} {function} (.+) __global__ (.+)$", listed, re.MULTILINE)]
+
+
 def tests_of(source: Path, name: str) -> list[Test]:
     """The functions of a class. They are measured again when its source has changed."""
     module = source.parent.name
@@ -75,7 +82,8 @@ def tests_of(source: Path, name: str) -> list[Test]:
     if kept.exists():
         return [Test(**fields) for fields in json.loads(kept.read_text())]
     listed = subprocess.check_output([*command_of(module), "-functions"], cwd=COPY, env=environment_of(name), text=True)
-    tests = [Test(module, name, function, 0, []) for function in re.findall(r"^(\w+)\(\)$", listed, re.MULTILINE)]
+    tests = [Test(module, name, part, 0, []) for function in re.findall(r"^(\w+)\(\)$", listed, re.MULTILINE)
+             for part in (rows_of(module, name, function) if function in LONG_TABLES else [function])]
     if failing := [str(test) for test in tests if not measure(test)]:
         print(f"left out, because they FAIL alone without a fault: {', '.join(failing)}", file=sys.stderr)
         return [test for test in tests if str(test) not in failing]
