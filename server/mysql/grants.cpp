@@ -81,6 +81,7 @@ static const QList<GrantRow> kMySql8{
     {"BACKUP_ADMIN", "*.*", "only for rebuild: to be copied (8.0.17 and later)"},
     {"CLONE_ADMIN", "*.*", "only for rebuild: to become a copy"},
     {"PERSIST_RO_VARIABLES_ADMIN", "*.*", "only for rebuild: to keep a copy from replicating when it restarts"},
+    {"SHOW VIEW", "*.*", "only for rebuild: to list the tables that a clone would leave empty"},
     {"INSERT", "mysql.plugin", "only for rebuild: to install the clone plugin where it is missing"},
     kAccountNames,
     kEvents,

@@ -5,7 +5,6 @@
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/topology/skippedtransactions.h"
-#include "server/mysql/heldrights.h"
 #include "server/recovery/recoveryrecord.h"
 #include "server/steps/rebuild/savingtransactions.h"
 
@@ -39,26 +38,6 @@ void addSavingForecast(const ChangeParts &parts, ServerJobs &jobs, Plan &plan, c
     else if (*hasAny)
         plan.warn(u"saves-first", u"the transactions that only %1 has will first be saved in %2 on %3"_s,
                   {move.server.toString(), policy.savedTransactionsDirectory, parts.nodeHost});
-}
-
-void warnOfCloneStart(ServerJobs &jobs, Plan &plan, const FleetSnapshot &fleet)
-{
-    const ServerPtr donor = fleet.find(cloneDonorOf(plan));
-    if (plan.managedMasters.isEmpty() || !donor || !donor->instance.isReplica())
-        return;
-    const QString source = donor->instance.replication.master.toString();
-    const auto askRemedy = [](ServerJob &job) -> Result<QString> {
-        BATON_CHECK(job.look());
-        if (!job.instance.version.isAtLeast(8, 0, 26))
-            return u"put skip_slave_start into its my.cnf until the rebuild has ended"_s;
-        const QString grant = missingGrant(job.link, u"PERSIST_RO_VARIABLES_ADMIN"_s);
-        return grant.isEmpty() ? grant : u"Baton needs this privilege there: "_s + grant;
-    };
-    if (const QString remedy = jobs.with<QString>(plan.order.server, 3s, askRemedy).valueOr({}); !remedy.isEmpty())
-        plan.warn(u"clone-may-acknowledge",
-                  u"%1 will connect to %2 when it restarts. If that master is replaced during the copy and still runs, "
-                  "acknowledged writes can be lost. To prevent that, %3"_s,
-                  {plan.order.server.toString(), source, remedy});
 }
 
 Status tryRebuildHooks(const HookRunner &hooks, const Plan &plan, const QString &nodeHost,

@@ -13,9 +13,6 @@ Policy withRebuildMethod(Policy policy, const HookRunner &hooks, const ServerPtr
 /// For the preview of a rebuild: whether the transactions that it deletes will be saved. Empty for other plans, and if there are none.
 void addSavingForecast(const ChangeParts &parts, ServerJobs &jobs, Plan &plan, const Policy &policy);
 
-/// For the preview of a clone under a durability policy: warns if Baton cannot keep the copy from replicating when it restarts.
-void warnOfCloneStart(ServerJobs &jobs, Plan &plan, const FleetSnapshot &fleet);
-
 /// Before a rebuild by hooks changes anything: their trial for the server and its donor. Passes for other plans, and for hooks without a
 /// trial. Only a person's order gets the hook's output, which may hold secrets.
 Status tryRebuildHooks(const HookRunner &hooks, const Plan &plan, const QString &nodeHost,

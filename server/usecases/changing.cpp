@@ -23,6 +23,7 @@
 #include "server/steps/sessions/clientsessions.h"
 #include "server/steps/writes/disabledevents.h"
 #include "server/usecases/changedelegate.h"
+#include "server/usecases/clonechecks.h"
 #include "server/usecases/concernedservers.h"
 #include "server/usecases/missingaccounts.h"
 
@@ -254,7 +255,7 @@ Result<Plan> TopologyChanges::preview(const ChangeOrder &order)
     plan.leavesDetached = !accounts.isEmpty();
     plan.warnOfEach(u"no-replication-account", accounts);
     addSavingForecast(m_parts, jobs, plan, settings->policy);
-    warnOfCloneStart(jobs, plan, *fleet);
+    BATON_CHECK(checkClone(jobs, plan, *fleet));
     if (plan.isSwitch())
         plan.warnOfEach(u"old-master-in-use",
                         warningsOfMaster(jobs, plan.oldMaster, isForced(order), settings->policy.movesEvents));
@@ -405,6 +406,9 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
                 !why.isEmpty())
                 return {cannotPlan(u"no-replication-account", QStringLiteral("%1"), {why.first()})};
         }
+        Plan withWarnings = *plan; // which only a preview shows
+        if (const Status may = checkClone(jobs, withWarnings, *m_parts.fleet()); !may.ok())
+            return {may};
         if (const Status free = m_parts.serverClaims.check(*plan); !free.ok())
             return {nothingDone(free.error())};
         if (const Status tried = tryRebuildHooks(m_parts.hooks, *plan, m_parts.nodeHost, m_stopping); !tried.ok())

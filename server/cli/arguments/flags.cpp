@@ -82,7 +82,7 @@ const QList<FlagSpec> &verbFlagSpecs()
         {"to", &A::destination, "the new master, or the server to replicate from; by default Baton chooses"},
         {"from", &A::destination, "the server to copy; by default Baton chooses"},
         {"accept-loss", &A::acceptsLoss, "go on although rows may be lost, or a second master is possible"},
-        {"force", &A::force, "go on even if the transactions that it deletes cannot be saved"},
+        {"force", &A::force, "go on even if deleted transactions cannot be saved, or tables arrive empty"},
         {"watch", &A::watch, "show each change, until Ctrl+C"},
         {"evidence", &A::evidence, "add the evidence, all preconditions and the history"},
         {"switch-back", &A::switchesBack, "end with a switchover to the original master"},

@@ -61,6 +61,24 @@ class FailoverDuringClone(Managed):
         self.assertIn("GRANT PERSIST_RO_VARIABLES_ADMIN", warnings("n2"))
         self.assertNotIn("PERSIST_RO_VARIABLES_ADMIN", warnings("n1"), "a copy of the master has no source")
 
+    def test_a_clone_that_would_lack_rows_or_hang_is_refused(self):
+        self.ends_otherwise = "n3 is not rebuilt"
+        self.sb.master.sql("CREATE TABLE test_baton.old (id INT) ENGINE = MyISAM; INSERT INTO test_baton.old VALUES (1)")
+        self.sb.caught_up("n2", "n1")
+        self.sb.caught_up("n3", "n1")
+        copy = self.broken_replica()
+        self.assertIn("would arrive empty: test_baton.old.", self.said(1, "rebuild", "-i", copy.address).stderr)
+        self.assertEqual(copy.value("SELECT COUNT(*) FROM test_baton.old"), 1)
+        preview = f"rebuild/{copy.host}/{copy.port}?plan=1"
+        self.assertIn("will arrive empty: test_baton.old", str(self.baton.get(f"{preview}&force=true")))
+        self.sb.master.sql(f"REVOKE SHOW VIEW ON *.* FROM {grants.ACCOUNT}")
+        self.sb.caught_up("n2", "n1")
+        self.wait(lambda: "GRANT SHOW VIEW" in str(self.baton.get(preview)), 30, "the preview names the privilege")
+        copy.sql("CREATE TABLE errant.t (id INT); XA START 'x'; INSERT INTO errant.t VALUES (1); XA END 'x'; XA PREPARE 'x'")
+        self.wait(lambda: copy.sql("SELECT 1 FROM information_schema.innodb_trx WHERE trx_started < NOW() - INTERVAL 2 SECOND"), 30,
+                  "the transaction counts as a long one")
+        self.assertIn("the clone would wait for a prepared XA transaction", self.said(1, "rebuild", "-i", copy.address).stderr)
+
     def test_the_copy_does_not_replicate_before_baton_has_seen_it(self):
         copy = self.broken_replica()
         with concurrent.futures.ThreadPoolExecutor(1) as people:
