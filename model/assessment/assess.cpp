@@ -171,19 +171,28 @@ static QSet<InstanceKey> serversThatDoNotWork(const Explanation &told)
     return keys;
 }
 
-/// Some remedies for a master that is not proven dead end in a failover that can lose rows.
-static void addPriceOfRemedy(const Explanation &told, ClusterProblem &problem)
+/// For a master whose failure no replica can confirm. A manual failover applies the relay logs, which the start of a replica can delete.
+static void adviseOnUnprovenFailure(const Explanation &told, ClusterProblem &problem)
 {
     const QString remedy = problem.action.args().value(0).namedClauses().value(0).code();
-    if (told.failover && remedy == u"start-replication"
-        && (!told.failover->ok() || rules::mayLoseRows(**told.failover))) {
+    const bool isStopped = remedy == u"start-replication";
+    if (!told.failover || (!isStopped && remedy != u"end-a-downtime" && remedy != u"make-sure"))
+        return;
+    const InstanceKey &master = told.server->key();
+    const bool losesNothing = told.failover->ok() && !rules::mayLoseRows(**told.failover);
+    const auto isConnected = [](const ServerPtr &replica) {
+        return replica->observation.valid() && replica->instance.replication.ioThread == ThreadState::Running;
+    };
+    if (losesNothing && std::ranges::none_of(told.cluster->replicasOf(master), isConnected)) {
+        problem.action = {u"confirm-failure", {master.toString()}};
+        problem.commands = {AdvisedCommand{u"failover"_s, {}, rules::titleOf(*told.cluster)}};
+    } else if (!isStopped) {
+        problem.riskyCommand = AdvisedCommand{u"force-master-failover"_s, master};
+        problem.price = {u"may-lose-rows", {master.toString()}};
+    } else if (!losesNothing) {
         problem.action = rules::startAction(*told.server);
         problem.price = {u"failover-needs-io-thread"};
     }
-    if (!told.failover || (remedy != u"end-a-downtime" && remedy != u"make-sure"))
-        return;
-    problem.riskyCommand = AdvisedCommand{u"force-master-failover"_s, told.server->key()};
-    problem.price = {u"may-lose-rows", {told.server->key().toString()}};
 }
 
 /// Puts the planner's reason in the place of a command that it would refuse. Later commands may depend on the first.
@@ -221,7 +230,7 @@ Assessment assess(const Explanation &told, const Result<OpenItems> &history)
     for (const PlanInProgress &running : history ? history->plans : QList<PlanInProgress>())
         rules::addPlan(told, running, assessment);
     for (ClusterProblem &problem : assessment.problems) {
-        addPriceOfRemedy(told, problem);
+        adviseOnUnprovenFailure(told, problem);
         dropRefusedCommands(told, problem);
         if (told.lacksQuorum && problem.action.code() == u"wait") // nothing goes on by itself
             problem.action = {};

@@ -200,6 +200,7 @@ constexpr auto kPhraseRows = std::to_array<PhraseRow>({
     {u"copy-rows", u"Copy from it the rows that you still need."},
     {u"preview-rejoin", u"`%1 --dry-run` asks the servers whether it can rejoin."},
     {u"ask-leader", u"Keep both read-only. `baton explain` asks the leader, which can compare their transactions."},
+    {u"confirm-failure", u"Make sure that %1 is down, and fail over manually. That loses no acknowledged write."},
     {u"restore-replica", u"End the downtime of a replica, or let one replicate again."},
     {u"check-pause", u"Fix the cause, or make sure that nobody has paused it on purpose."},
     {u"check-locks", u"Look there for a lock or a long transaction."},
@@ -286,7 +287,7 @@ constexpr auto kPhraseRows = std::to_array<PhraseRow>({
     {u"undrain-reader", u"%1 is not a reader again yet."},
     // Prices
     {u"not-possible-yet", u"`%1` is not possible yet: %2"},
-    {u"failover-needs-io-thread", u"Baton cannot fail over until you start a replica's IO thread. That failover can lose writes."},
+    {u"failover-needs-io-thread", u"No replica can confirm the failure, and a manual failover can lose writes."},
     {u"failover-may-lose", u"The failover that follows can lose the master's last writes."},
     {u"failover-loses", u"The failover that follows loses at least %1."},
     {u"may-lose-rows", u"It can lose acknowledged rows, and leaves two masters if %1 still runs."},
@@ -392,7 +393,7 @@ constexpr auto kPhraseRows = std::to_array<PhraseRow>({
     {u"check-own-network", u"check Baton's own network first"},
     {u"end-a-downtime", u"end the downtime of a replica, or force the failover"},
     {u"check-name", u"check the name and the grants under which Baton knows it"},
-    {u"start-replication", u"start its replication (or restore Baton's access), or put it into downtime"},
+    {u"start-replication", u"start it with `baton start-replica`, or restore Baton's access to it"},
     {u"make-sure", u"make sure that the master is dead, then force the failover"},
 });
 // clang-format on
