@@ -11,10 +11,13 @@ namespace baton {
 constexpr QStringView kSkippedTag = u"baton-skipped";
 /// The tag's value from the start of a clone or of a rebuild's hooks until the copy is complete. Half a copy can have complete GTIDs too.
 constexpr QStringView kUnfinishedRebuild = u"unfinished-rebuild";
+/// The tag's value for a replica that was seen with replication filters. It counts once they are gone, because nothing else tells of them then.
+constexpr QStringView kSkippedByFilters = u"filters";
 
 inline bool hasSkipped(const Server &server)
 {
-    return server.marks.tags.contains(kSkippedTag.toString());
+    const auto tag = server.marks.tags.constFind(kSkippedTag.toString());
+    return tag != server.marks.tags.cend() && (*tag != kSkippedByFilters || !server.instance.replication.hasFilters);
 }
 
 inline bool isPartlyRebuilt(const Server &server)
@@ -26,6 +29,8 @@ inline Phrase skippedText(const Server &server)
 {
     if (isPartlyRebuilt(server))
         return Phrase(u"%1 may lack rows, because its rebuild has not finished").arg(server.key().toString());
+    if (server.marks.tags.value(kSkippedTag.toString()) == kSkippedByFilters)
+        return Phrase(u"%1 has had replication filters, and may lack rows").arg(server.key().toString());
     return Phrase(u"%1 has skipped a transaction, and may lack its rows").arg(server.key().toString());
 }
 

@@ -151,7 +151,7 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
                 {u"Read_Source_Log_Pos"_s, link.hasPositions ? placeOf(received, link.lacksRest) : u"4"_s},
                 {u"Relay_Source_Log_File"_s, file},
                 {u"Exec_Source_Log_Pos"_s, link.hasPositions ? placeOf(server.executed, false) : u"0"_s},
-                {u"Relay_Log_File"_s, lacksRelayLogInfo ? u""_s : u"relay.000001"_s},
+                {u"Relay_Log_File"_s, lacksRelayLogInfo ? u""_s : u"relay.00000%1"_s.arg(link.isRelayLogNew ? 1 : 2)},
                 {u"Relay_Log_Pos"_s,
                  lacksRelayLogInfo ? u"0"_s : placeAfter(link.retrieved.intersected(server.executed).count())},
                 {u"Replica_IO_Running"_s, isPreparing ? u"Preparing"_s : wordOf(link.receiver)},
@@ -168,6 +168,7 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
                               : u"Waiting for a lock"_s}};
     for (auto &cell : cells)
         cell.first = inWordsOf(server, cell.first);
+    cells.append({u"Replicate_Ignore_Table"_s, link.ignoredTable});
     return saidBy(server, cells + memoryWords(server).link(server));
 }
 

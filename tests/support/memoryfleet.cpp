@@ -429,6 +429,7 @@ bool MemoryFleet::receive(MemoryServer &replica)
         link.connectedAt = steadyNow();
     }
     link.hasPositions = true;
+    link.isRelayLogNew = false;
     link.receiverError = 0;
     link.lacksRest = false;
     // It discards events with its own server_id, so it never gets back what it has lost.

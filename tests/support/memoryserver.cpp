@@ -229,6 +229,7 @@ void MemoryServer::dropRelayLog()
 {
     link.relayLog.clear();
     link.retrieved = {};
+    link.isRelayLogNew = true;
 }
 
 } // namespace baton::test

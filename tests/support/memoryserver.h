@@ -39,6 +39,7 @@ struct MemoryServer {
         QString newest;        ///< the last one received by GTID; a MariaDB goes on after it (Gtid_IO_Pos)
         int receiverError = 0; ///< 2003: the source is not reached; 13114 (MariaDB 1236): it lacks what is needed
         QString applierError;  ///< the applier stops before the next transaction, and says this
+        QString ignoredTable;  ///< a replication filter; it is only reported
         qint64 delay = 0;
         qsizetype until = -1; ///< the applier stops before it applies more of the source's transactions than that
         QString heartbeat = QStringLiteral("2.000"); ///< its period, in seconds
@@ -56,6 +57,7 @@ struct MemoryServer {
         bool isDamaged = false;     ///< its relay log cannot be opened until RESET REPLICA
         bool showsDamage = false;   ///< a MySQL, once a START has failed because of that
         bool hasPositions = true;   ///< not from a change of its source until it has connected
+        bool isRelayLogNew = false; ///< from its deletion until the receiver has connected
         qint64 dumpThread = 0;      ///< its session on the source
         SteadyTime connectedAt{};
 

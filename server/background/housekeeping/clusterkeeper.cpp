@@ -4,6 +4,8 @@
 
 #include "model/membership/relatives.h"
 #include "model/membership/semisyncuse.h"
+#include "model/topology/replicationfilters.h"
+#include "model/topology/skippedtransactions.h"
 #include "server/core/log.h"
 #include "server/steps/writes/startupreadonly.h"
 #include "server/store/recoveries/recoveryquestions.h"
@@ -64,6 +66,7 @@ void ClusterKeeper::tick()
     noteRestartedMembers(*m_parts.watch.fleet());
     FleetPtr fleet = m_parts.watch.fleet();
     noteUnseenMasters(*fleet);
+    tagFilteredReplicas(*fleet);
     QList<RecordUpdates> all = recordUpdates(*fleet, m_parts.clock.wall());
     const Result<QList<Plan>> open = all.isEmpty() ? QList<Plan>() : m_parts.plans.openPlans();
     if (all.isEmpty() || !open.ok())
@@ -110,6 +113,23 @@ void ClusterKeeper::noteRestartedMembers(const FleetSnapshot &fleet) const
         const Result<QList<Plan>> open = m_parts.plans.openPlans();
         if (open.ok() && !hasOpenPromotion(updates, *open) && writer().store(updates).ok())
             m_parts.showRecords();
+    }
+}
+
+/// A restart can remove a filter, and the GTIDs of such a replica are complete.
+void ClusterKeeper::tagFilteredReplicas(const FleetSnapshot &fleet) const
+{
+    const QString tag = kSkippedTag.toString();
+    for (const ClusterPtr &cluster : fleet.clusters) {
+        for (const ServerPtr &server : cluster->servers) {
+            if (!server->observation.valid() || !hasOtherFiltersThanMaster(*cluster, *server)
+                || server->marks.tags.contains(tag) || !m_parts.plans.areFree({server->key()}).ok())
+                continue;
+            const Decision tagging = decision::putTag(m_parts.nodeHost, m_parts.clock.wall(), server->key(), tag,
+                                                      kSkippedByFilters.toString());
+            if (m_parts.decisions.submit(tagging).applied())
+                m_parts.showRecords();
+        }
     }
 }
 

@@ -39,6 +39,7 @@ private:
     ClusterRecordWriter writer() const { return {m_parts.plans, m_parts.decisions, m_parts.clock, m_parts.nodeHost}; }
     void noteUnseenMasters(const FleetSnapshot &fleet) const;
     void noteRestartedMembers(const FleetSnapshot &fleet) const;
+    void tagFilteredReplicas(const FleetSnapshot &fleet) const;
     Status storeAll(const QList<RecordUpdates> &all, const FleetSnapshot &fleet, const QList<Plan> &open) const;
     Status changeMaster(const ClusterRecordPtr &record) const;
 

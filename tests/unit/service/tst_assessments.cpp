@@ -501,18 +501,50 @@ private Q_SLOTS:
         QVERIFY(toSentence(site.last.problems.first().action).contains(u"because it is delayed"));
     }
 
-    void aForcedFailoverIsAdvisedOnlyWithItsPrice()
+    void aForcedFailoverIsAdvisedOnlyIfRowsMayBeLostAndWithItsPrice()
+    {
+        for (const DurabilityPolicy policy : {DurabilityPolicy::Lossless, DurabilityPolicy::Unmanaged}) {
+            Site site(policy, u"a b"_s);
+            QCOMPARE(site.verdict(), u"ok");
+            QVERIFY(site.service->real.marking.beginDowntime(u"dba"_s, {u"b"_s, 3306}, u"dba"_s, u"work"_s, 1h).ok());
+            if (policy == DurabilityPolicy::Unmanaged)
+                site.stop(u"b"_s);
+            VirtualTime::pass(5s);
+            site.servers.kill(u"a"_s);
+            QVERIFY(site.verdict().startsWith(u"failed"));
+            const auto isForced = [](const ClusterProblem &one) {
+                return one.riskyCommand && one.riskyCommand->name == u"force-master-failover"
+                    && one.price.code() == u"may-lose-rows";
+            };
+            QCOMPARE(std::ranges::any_of(site.last.problems, isForced), policy == DurabilityPolicy::Unmanaged);
+        }
+    }
+
+    void aStoppedReplicaWithTheOnlyCopyIsPromotedAndNotStarted()
     {
         Site site(DurabilityPolicy::Lossless, u"a b"_s);
         QCOMPARE(site.verdict(), u"ok");
-        QVERIFY(site.service->real.marking.beginDowntime(u"dba"_s, {u"b"_s, 3306}, u"dba"_s, u"work"_s, 1h).ok());
-        VirtualTime::pass(5s);
+        site.servers.with(u"b"_s, [](MemoryServer &server) { server.stopReplication(false, true); });
+        QCOMPARE(site.servers.write(u"a"_s), 1);
+        site.stop(u"b"_s);
         site.servers.kill(u"a"_s);
         QVERIFY(site.verdict().startsWith(u"failed"));
-        QVERIFY(std::ranges::any_of(site.last.problems, [](const ClusterProblem &one) {
-            return one.riskyCommand && one.riskyCommand->name == u"force-master-failover"
-                && one.price.code() == u"may-lose-rows";
-        }));
+        const ClusterProblem &blocker = site.last.problems.last();
+        QCOMPARE(blocker.action.code(), u"confirm-failure");
+        QCOMPARE(blocker.commands.value(0).name, u"failover");
+    }
+
+    void aReplicaWhoseFiltersAreGoneIsNotPromoted()
+    {
+        Site site;
+        site.servers.with(u"b"_s, [](MemoryServer &b) { b.link.ignoredTable = u"shop.orders"_s; });
+        QCOMPARE(site.verdict(), u"ok");
+        site.start(DurabilityPolicy::Lossless);
+        site.servers.with(u"b"_s, [](MemoryServer &b) { b.link.ignoredTable.clear(); });
+        QCOMPARE(site.verdict(), u"warning, skipped b");
+        QVERIFY(toSentence(site.last.problems.first().what).contains(u"has had replication filters"));
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.service->becomes(u"b<c c*"_s), u"b<c c*");
     }
 
     void refusalsAndWarningsHaveCodes()
