@@ -16,8 +16,16 @@ namespace {
 
 // ---- Under a policy: the record names the holders.
 
+/// Whether its relay log was deleted, and it has not connected since. A replica begins the second file when it connects.
+bool hasNewRelayLog(const Instance &replica)
+{
+    constexpr qint64 kFirstEvent = 4;
+    const Coordinates &applied = replica.replication.relayLog;
+    return applied.fileNumber() == 1 && applied.position <= kFirstEvent && hasAppliedAll(replica);
+}
+
 /// The list of `last` to which a recorded server belongs. `replica` may be null.
-QList<InstanceKey> &listOf(const ServerPtr &replica, const DurabilityRecord &record, const InstanceKey &master,
+QList<InstanceKey> &listOf(const ServerPtr &replica, const DurabilityRecord &record, const Server &master,
                            LastCommit &last)
 {
     if (!replica || !replica->observation.valid())
@@ -28,8 +36,11 @@ QList<InstanceKey> &listOf(const ServerPtr &replica, const DurabilityRecord &rec
         recorded.startedAt != 0 && instance.crashSafety.keepsRelayLog && instance.serverId == recorded.serverId;
     if (!isSameRun(recorded, instance) && !keptAtRestart)
         return last.discarded;
-    if (instance.replication.master == master)
-        return hasDiscardedCommits(*replica, record) ? last.discarded : last.intact;
+    // If the master has failed before Baton's start, no probe has seen what a deleted relay log had.
+    const bool isUnknown =
+        master.observation.lastAnswered == kNever && !recorded.mayHaveMoved && hasNewRelayLog(instance);
+    if (instance.replication.master == master.key())
+        return isUnknown || hasDiscardedCommits(*replica, record) ? last.discarded : last.intact;
     return recorded.mayHaveMoved ? last.departed : last.discarded;
 }
 
@@ -37,7 +48,7 @@ QList<InstanceKey> &listOf(const ServerPtr &replica, const DurabilityRecord &rec
 void sortRecordedHolders(const Cluster &cluster, const Server &master, const DurabilityRecord &record, LastCommit &last)
 {
     for (const InstanceKey &key : record.replicas.keys())
-        listOf(findMember(cluster, key), record, master.key(), last) << key;
+        listOf(findMember(cluster, key), record, master, last) << key;
     for (const ServerPtr &replica : cluster.replicasOf(master.key())) {
         const SemiSync &semiSync = replica->instance.semiSync;
         if (!record.replicas.contains(replica->key()) && replica->observation.valid()
