@@ -82,7 +82,7 @@ Blockers blockersAt(const NodeCondition &node, const FleetSnapshot &fleet, const
         return present;
     const Marks &marks = server->marks;
     return present.setFlag(Blocker::Pause, cluster->failoverPause().has_value())
-        .setFlag(Blocker::MasterInDoubt, !currentMaster(*cluster).isSettled())
+        .setFlag(Blocker::MasterInDoubt, currentMaster(*cluster).state != MasterState::Recorded)
         .setFlag(Blocker::Stranger, isStranger(*cluster, *server))
         .setFlag(Blocker::Brake, node.brake.holds(cluster->name, cluster->formerNames))
         .setFlag(Blocker::Downtime, hasOwnDowntime(marks))

@@ -37,7 +37,7 @@ struct CurrentMaster {
     MasterDoubt doubt = MasterDoubt::None;
     InstanceKey cause{};
 
-    /// Whether Baton may change sources, and make `master` or its successor writable.
+    /// Whether `master` is still the master, possibly beside a second one.
     bool isSettled() const { return state == MasterState::Recorded || state == MasterState::TwoMasters; }
     bool mayHavePassedTo(const InstanceKey &server) const { return !isSettled() && promoted.contains(server); }
 };

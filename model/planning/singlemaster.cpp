@@ -96,7 +96,7 @@ Status checkNotAnotherMaster(const InstanceKey &target, const Peer &peer, const 
 Status checkMayActOn(const Cluster &cluster, const Server &server)
 {
     const CurrentMaster current = currentMaster(cluster);
-    if (!current.isSettled() && !current.promoted.isEmpty()) {
+    if (!current.promoted.isEmpty()) {
         const InstanceKey &key = current.promoted.first();
         const auto isReadOnly = [&key](const ServerPtr &one) { return one->key() == key && one->instance.readOnly; };
         if (std::ranges::none_of(cluster.servers + cluster.relatives, isReadOnly))

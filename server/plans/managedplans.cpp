@@ -71,7 +71,9 @@ InstanceKey PlanRunner::unplannedMaster()
     // Until the promotion, the recorded master is a replica of the old one, to which a rollback leads anyway, or of its donor.
     const bool isOnlyRecorded = record->plan == m_uid && !m_result.pastNoReturn
         && (current.promoted == QList{plan.oldMaster} || isDeadDonor(m_jobs, current, m_former + m_done));
-    if (!isOnlyRecorded && (!current.isSettled() || current.promoted.contains(plan.successor)))
+    // A replica that a failover's rollback gives back could let the old master commit beside the other one.
+    const bool isInTheWay = plan.isChange() ? current.promoted.contains(plan.successor) : !current.promoted.isEmpty();
+    if (!isOnlyRecorded && (!current.isSettled() || isInTheWay))
         return current.promoted.value(0, current.master);
     // A member that hangs must not delay each step.
     m_masterTrustedUntil = m_records.clock.now() + 200ms + (m_records.clock.now() - asked);

@@ -17,6 +17,7 @@
 #include "model/planning/repair/repairplan.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/fleetquestions.h"
 
 #include <QRegularExpression>
 #include <algorithm>
@@ -256,6 +257,14 @@ Status detach(const Change &change)
 
 Status reattach(const Change &change)
 {
+    const InstanceKey source = change.fleet.keyOf(change.server->instance.replication.master.reattached());
+    const ServerPtr successor = successorOf(change.fleet, source);
+    if (successor && durabilityOf(*successor) && !mastersAbove(change.fleet, source).contains(successor->key()))
+        return cannotPlan(
+            u"source-replaced",
+            QStringLiteral(
+                "%2 was replaced by %3, and %1 could acknowledge its commits. Use `baton rejoin %1 --to %3`"),
+            {change.name(), source.toString(), successor->key().toString()});
     return change.writer.reattach(change.server->key());
 }
 

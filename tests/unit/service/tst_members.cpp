@@ -140,6 +140,80 @@ private Q_SLOTS:
         QCOMPARE(site.servers.state(u"a"_s).waiting.size(), 1);
     }
 
+    void anOldMasterGetsNoReplicaBackBesideAPromotedMember_data()
+    {
+        QTest::addColumn<bool>("isBackFirst");
+        QTest::newRow("by a rollback") << true;
+        QTest::newRow("by a repair") << false;
+    }
+    void anOldMasterGetsNoReplicaBackBesideAPromotedMember()
+    {
+        QFETCH(bool, isBackFirst);
+        Site site;
+        site.servers.with(u"c"_s, [](MemoryServer &c) { c.lag = 1h; }); // what it lacks keeps Baton from adopting it
+        site.servers.write(u"a"_s);
+        site.set(u"a"_s, &MemoryServer::isFar, true);
+        QVERIFY(site.awaitBetweenStatements([&] { return site.servers.state(u"b"_s).link.source.isDetached(); }));
+        site.service->kill();
+        site.sql(u"c"_s, u"STOP REPLICA; RESET REPLICA ALL; SET GLOBAL read_only = OFF"_s);
+        site.servers.write(u"c"_s);
+        site.set(u"a"_s, &MemoryServer::isFar, !isBackFirst);
+        site.start(DurabilityPolicy::Lossless);
+        VirtualTime::pass(30s);
+        site.set(u"a"_s, &MemoryServer::isFar, false);
+        site.servers.write(u"a"_s);
+        VirtualTime::pass(1min);
+        QCOMPARE(site.servers.state(u"a"_s).waiting.size(), 1);
+        QCOMPARE(site.service->make(u"set-read-only"_s, u"c"_s), u"");
+        QVERIFY2(site.service->until([&] { return site.servers.state(u"a"_s).waiting.isEmpty(); }),
+                 qPrintable(site.service->described()));
+    }
+
+    void noReplicaIsReattachedToAReplacedMaster()
+    {
+        Site site;
+        QCOMPARE(site.service->make(u"detach-replica-master-host"_s, u"c"_s), u"");
+        QCOMPARE(site.becomes(u"a"_s, u"protected b"_s), u"protected b");
+        site.set(u"a"_s, &MemoryServer::isFar, true);
+        QVERIFY(site.service->until([&] { return site.service->recorded().value(0).successful; }));
+        VirtualTime::pass(10s);
+        QVERIFY(
+            site.service->make(u"reattach-replica-master-host"_s, u"c"_s).contains(u"baton rejoin c:3306 --to b:3306"));
+        QVERIFY(site.servers.state(u"c"_s).link.source.isDetached());
+    }
+
+    void noSwitchoverBeginsBesideASplitBrain()
+    {
+        Site site;
+        site.sql(u"c"_s, u"STOP REPLICA; RESET REPLICA ALL; SET GLOBAL read_only = OFF"_s);
+        site.servers.write(u"c"_s);
+        VirtualTime::pass(20s);
+        const auto plan = site.service->changes.preview({u"graceful-master-takeover-auto"_s, key("a"), key("b")});
+        QVERIFY(!plan.ok() && plan.error().message.contains(u"baton set-read-only c:3306"));
+    }
+
+    void aRelayLogThatWasDeletedWhileBatonWasDownPreventsTheFailover()
+    {
+        for (const bool isDeleted : {false, true}) {
+            PolicySite site(DurabilityPolicy::Lossless, u"a b"_s);
+            QCOMPARE(site.becomes(u"a"_s, u"protected b"_s), u"protected b");
+            VirtualTime::pass(20s);
+            site.service->kill();
+            site.servers.with(u"b"_s, [](MemoryServer &b) { b.lag = 30s; });
+            QCOMPARE(site.servers.write(u"a"_s), 1);
+            site.servers.kill(u"a"_s);
+            site.servers.with(u"b"_s, [isDeleted](MemoryServer &b) {
+                b.stopReplication(isDeleted, isDeleted);
+                if (isDeleted)
+                    b.dropRelayLog();
+                b.startReplication(true, true);
+            });
+            site.start(DurabilityPolicy::Lossless);
+            VirtualTime::pass(2min);
+            QCOMPARE(site.servers.picture().contains(u"b*"), !isDeleted);
+        }
+    }
+
     void confirmingAMasterThatLacksTransactionsIsRisky()
     {
         Site site;
