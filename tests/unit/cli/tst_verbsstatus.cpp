@@ -228,6 +228,33 @@ OK         blog     blog2:3306  2        Protected (lossless). blog1:3306 would 
         QVERIFY(site.run(u"status db"_s).out.contains(u"master, CANNOT WRITE"));
     }
 
+    void onlyItsOwnProblemSaysThatAServerStillRuns()
+    {
+        Clusters site;
+        Clusters::One &db = site.add(u"db"_s);
+        db.servers.find(u"db1"_s).fails();
+        db.servers.find(u"db2"_s).fails();
+        db.assessment.problems = {{ClusterState::Failed,
+                                   {u"analysis", {u"db2:3306"_s, u"It is dead."_s, u"DeadMaster"_s}},
+                                   {keyOf(u"db2"_s)}},
+                                  {ClusterState::Warning, {u"cannot-probe", {u"db1:3306"_s}}, {keyOf(u"db1"_s)}}};
+        site.serve();
+        const QString out = site.run(u"status db"_s).out;
+        QVERIFY2(out.contains(u"master, DOWN") && out.contains(u"replica, CANNOT BE PROBED"), qPrintable(out));
+    }
+
+    void notesOnTheProtectionAreShownWhileTheMasterIsUp()
+    {
+        Clusters site;
+        Clusters::One &db = site.add(u"db"_s);
+        db.readiness.protection.notes = {u"Only db1 acknowledges."_s};
+        site.serve();
+        QVERIFY(site.run(u"status db"_s).out.contains(u"\nOnly db1 acknowledges.\n"));
+        db.servers.find(u"db2"_s).fails();
+        site.serve();
+        QVERIFY(!site.run(u"status db"_s).out.contains(u"Only db1 acknowledges."));
+    }
+
     void eachServerShowsWhatIsUnusualAboutIt()
     {
         Clusters site;

@@ -161,6 +161,8 @@ constexpr auto kDrainMoves = std::to_array<DrainCase>({
      [](DrainedShop &s) { drainMaster(s); givePlace(s, m); s.view.brake.since = s.view.now; }},
     {"another change runs", "draining; [drain-busy]", [](DrainedShop &s) { drainMaster(s); s.view.busy << keyOf(b); }},
     {"a rebuild holds up a move", "blocked; [blocked drain-rebuild c b]", [](DrainedShop &s) { drainMaster(s); runPlan(s, kRebuildCommand, c, b); }},
+    {"and frees the place", "draining; [blocked drain-rebuild c b]; [drain-busy]; move m a; m has moved for 0 s",
+     [](DrainedShop &s) { drainTwoMasters(s); givePlace(s, m); runPlan(s, kRebuildCommand, c, b); }},
     {"it was refused", "blocked; [blocked remedy no]", [](DrainedShop &s) { drainMaster(s); s.view.refusals[keyOf(m)] = u"no"_s; }},
     {"the forecast is blocked", "blocked; [blocked drain-backend a]", [](DrainedShop &s) { s.rules.policy.backendServer = keyOf(a); }},
     {"a new master", "blocked; [blocked drain-new-master m]", [](DrainedShop &s) { drainMaster(s); s.drain.servers.clear(); }},

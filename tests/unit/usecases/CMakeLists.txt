@@ -14,6 +14,7 @@ baton_add_test(unit/usecases
     tst_replicationtrouble.cpp
     tst_serverclaims.cpp
     tst_tendinginmemory.cpp
+    tst_verdicts.cpp
     tst_wakeup.cpp
-  ALONE tst_pausing.cpp
+  ALONE tst_pausing.cpp tst_verdicts.cpp
   LINK baton_usecases baton_memoryfleet)
