@@ -351,6 +351,91 @@ private Q_SLOTS:
         c.lose("a");
         QVERIFY(!need());
     }
+
+    void aMoveThatWasNotRolledBackIsCompletedIfItLedToTheNewMaster()
+    {
+        const auto sourceAfter = [](const InstanceKey &from, const InstanceKey &to, bool isSuccessful) {
+            const QList<StepRecord> steps{doneAfter(stepOn(b, PointTo, to), {{u"master"_s, from.toString()}})};
+            return repairsAfter({failoverTo(a), isSuccessful, steps, steps}).value(b).source;
+        };
+        const InstanceKey other = keyOf(u"c"_s);
+        QVERIFY(sourceAfter(m, a, true) == a);
+        QVERIFY(sourceAfter(m, a, false) == m);
+        QVERIFY(sourceAfter(m, other, true) == m);
+        QVERIFY(sourceAfter(other, a, true) == other);
+    }
+
+    void aPromotionLeavesReadOnlyAndSemiSyncToRepairsOnlyWithoutAPolicy()
+    {
+        Plan plan = failoverTo(a, {stepOn(a, SetWriteable), stepOn(m, ChangeSemiSync, {}, u"master off"_s)});
+        const PlanEnd end{.plan = plan, .isSuccessful = true};
+        QVERIFY(repairsAfter(end)
+                == (Repairs{{a, {.master = a, .isWritable = true}}, {m, {.master = a, .semiSyncMaster = false}}}));
+        plan.masterChange.insert(u"needsProof", true);
+        QVERIFY(repairsAfter(end).isEmpty());
+    }
+
+    void semiSyncThatBatonHasSwitchedOnByItselfIsNotTakenBack()
+    {
+        Plan plan;
+        plan.order.command = u"enable-semi-sync-master"_s;
+        const auto left = [&plan] { return leftBy(stepOn(m, EnableSemiSync), {{u"semiSyncMaster"_s, false}}, plan); };
+        QVERIFY(left() == PendingRepair{.semiSyncMaster = false});
+        plan.order.orderer = Orderer::Baton;
+        QVERIFY(left() == PendingRepair());
+    }
+
+    void anotherSourceBetweenTwoStepsIsSomebodyElsesUnlessTheFirstHasSetIt()
+    {
+        const auto found = [](const InstanceKey &server, StepKind kind, const InstanceKey &source) {
+            return doneAfter(stepOn(server, kind), {{u"master"_s, source.toString()}});
+        };
+        QVERIFY(isRepointedBetween({found(a, StopReceiver, m), found(a, Drain, b)}, a));
+        QVERIFY(!isRepointedBetween({found(a, StopReceiver, m), found(b, Drain, a), found(a, Drain, m)}, a));
+        QVERIFY(!isRepointedBetween({found(a, Fetch, m), found(a, Drain, b)}, a));
+    }
+
+    void noReplicaIsTakenFromASourceThatMayBeAMaster()
+    {
+        C c;
+        const QString refusal = u"a:3306 replicates from b:3306, which may be a master"_s;
+        c.instance("a").replication.master = b;
+        c.instance("b").replication = {};
+        QCOMPARE(planned(c.cluster(), a, backFromB()), u"point-to m");
+        c.instance("b").readOnly = false;
+        QCOMPARE(planned(c.cluster(), a, backFromB()), refusal);
+        c.instance("b").readOnly = true, c.lose("b"); // only the replica reaches it
+        QCOMPARE(planned(c.cluster(), a, backFromB()), refusal);
+    }
+
+    void aMariaDbThatWasAheadOfItsSourceConnectsOnceThatHasCaughtUp()
+    {
+        C c;
+        const PendingRepair repair{.master = m, .source = b, .startsIoThread = true};
+        c.builder.find(u"m"_s).mariaDb(u"0-1-10"_s), c.builder.find(u"b"_s).mariaDb(u"0-1-8"_s);
+        c.builder.find(u"a"_s)
+            .below(u"b"_s)
+            .mariaDb(u"0-1-10"_s)
+            .threads(ThreadState::Stopped, ThreadState::Running)
+            .ioError(1236);
+        QCOMPARE(planned(c.cluster(), a, repair), u"b:3306 is still applying its relay log");
+        c.instance("b").gtidExecuted = u"0-1-10"_s;
+        QCOMPARE(planned(c.cluster(), a, repair), u"start-replication io");
+        c.instance("a").gtidExecuted = u"0-1-11"_s; // not even the master has that
+        QCOMPARE(planned(c.cluster(), a, repair), u"");
+    }
+
+    void anOldMasterWhoseSuccessorWasReplacedIsAttachedToTheNextOne()
+    {
+        C c;
+        c.instance("a").replication = {};
+        c.server("b").marks.tags.insert(kLostTag.toString(), {});
+        Cluster cluster = c.cluster();
+        const PendingRepair repair{.master = b, .source = b, .interimSources = {{}}, .startsSqlThread = true};
+        QCOMPARE(planned(cluster, a, repair), u"");
+        cluster.formerNames = {b.toString()};
+        QVERIFY2(planned(cluster, a, repair).contains(u"attach m sql"), qPrintable(planned(cluster, a, repair)));
+    }
 };
 
 BATON_TEST(TstRepairSettings)
