@@ -51,7 +51,8 @@ const QList<BlockerRow> &blockerTable()
         {Blocker::NotLeader, u"not the leader",
          u"ask the leader; if there is none, start a service and check its backend"},
         {Blocker::NoBackend, u"no backend", u"restore the backend database"},
-        {Blocker::MasterInDoubt, u"master in doubt", u"set-writeable for the master"},
+        {Blocker::MasterInDoubt, u"master in doubt",
+         u"set-writeable for the master, or set-read-only for a second one"},
         {Blocker::Stranger, u"other data", u"rebuild or forget"},
     };
     return rows;

@@ -66,6 +66,11 @@ static QList<ClusterProblem> withCausesLinked(const Cluster &cluster, rules::Fou
     QList<ClusterProblem> failures, others;
     for (const ClusterProblem &problem : found.independent + found.withoutReplicas)
         (problem.severity == ClusterState::Failed ? failures : others) << problem;
+    const auto isSplitBrain = [](const ClusterProblem &one) { return one.what.code() == u"split-brain"; };
+    if (std::ranges::any_of(failures, isSplitBrain)) {
+        for (ClusterProblem &one : std::ranges::stable_partition(failures, isSplitBrain))
+            one.action = {u"end-split-brain"}; // its own remedy could help the wrong master
+    }
     return failures + found.missingReplicas + others;
 }
 

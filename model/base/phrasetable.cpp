@@ -201,6 +201,7 @@ constexpr auto kPhraseRows = std::to_array<PhraseRow>({
     {u"preview-rejoin", u"`%1 --dry-run` asks the servers whether it can rejoin."},
     {u"ask-leader", u"Keep both read-only. `baton explain` asks the leader, which can compare their transactions."},
     {u"confirm-failure", u"Make sure that %1 is down, and fail over manually. That loses no acknowledged write."},
+    {u"end-split-brain", u"End the split brain first."},
     {u"restore-replica", u"End the downtime of a replica, or let one replicate again."},
     {u"check-pause", u"Fix the cause, or make sure that nobody has paused it on purpose."},
     {u"check-locks", u"Look there for a lock or a long transaction."},

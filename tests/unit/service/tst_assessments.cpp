@@ -547,6 +547,23 @@ private Q_SLOTS:
         QCOMPARE(site.service->becomes(u"b<c c*"_s), u"b<c c*");
     }
 
+    void besideASplitBrainNobodyIsToldToReleaseCommits()
+    {
+        Site site(DurabilityPolicy::Lossless, u"a b"_s);
+        site.servers.write(u"a"_s);
+        QCOMPARE(site.verdict(), u"ok");
+        site.servers.with(u"b"_s, [](MemoryServer &b) {
+            b.link = {};
+            b.variables[u"read_only"_s] = b.variables[u"super_read_only"_s] = u"OFF"_s;
+        });
+        site.servers.write(u"b"_s);
+        site.servers.write(u"a"_s);
+        QVERIFY(site.verdict().startsWith(u"failed, split-brain a, analysis a,"));
+        const QList<Assessment> all = site.service->real.assessments.all();
+        const auto ofMaster = std::ranges::find(all, InstanceKey{u"a"_s, 3306}, &Assessment::master);
+        QCOMPARE(ofMaster->problems.last().action.code(), u"end-split-brain");
+    }
+
     void refusalsAndWarningsHaveCodes()
     {
         Site site;
