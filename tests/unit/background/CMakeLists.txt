@@ -10,6 +10,7 @@ baton_add_test(unit/background
     tst_backendsync.cpp
     tst_brakekeeper.cpp
     tst_checkups.cpp
+    tst_clusterkeeper.cpp
     tst_eventmover.cpp
     tst_failovertrials.cpp
     tst_fleetchangepublisher.cpp
@@ -43,5 +44,5 @@ baton_add_test(unit/background
     tst_readerkeeper.cpp
     tst_storedrepairs.cpp
   ALONE tst_factrecording.cpp tst_drainbook.cpp tst_drainrunner.cpp tst_durabilitykeeper.cpp tst_publishedroutes.cpp
-    tst_readerkeeper.cpp tst_storedrepairs.cpp ${PROJECT_SOURCE_DIR}/tests/support/memorywatch.cpp
+    tst_clusterkeeper.cpp tst_readerkeeper.cpp tst_storedrepairs.cpp ${PROJECT_SOURCE_DIR}/tests/support/memorywatch.cpp
   LINK baton_service baton_memoryfleet)

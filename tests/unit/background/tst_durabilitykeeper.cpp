@@ -426,6 +426,27 @@ private Q_SLOTS:
         QCOMPARE(c.recorded(), u"none");
     }
 
+    void onlyTheConnectionLimitThatBatonHasRaisedIsRestored()
+    {
+        for (const int limit : {600, 151}) { // a person has set the second one
+            KeptCluster c(Lossless);
+            c.servers.with(u"a"_s,
+                           [=](MemoryServer &a) { a.variables[u"max_connections"_s] = QString::number(limit); });
+            c.run(5s);
+            c.changeRecord("a", [](ServerRecord &record) { record.connectionLimit = {100, 600}; });
+            c.watch->round();
+            c.watch->stand(true); // its last response may be out of date
+            VirtualTime::pass(1s);
+            c.run(1s);
+            QVERIFY(c.record("a").connectionLimit && c.log.with(u"max_connections"_s) == 0);
+            c.watch->stand(false);
+            c.run(2s);
+            QCOMPARE(c.record("a").connectionLimit.has_value(), limit == 600);
+            QCOMPARE(c.log.all().filter(u"max_connections"_s).value(0),
+                     limit == 600 ? u"Baton restores max_connections=100 on a:3306."_s : QString());
+        }
+    }
+
     void theEndOfAPolicyRestoresWhatItCan()
     {
         KeptCluster c;

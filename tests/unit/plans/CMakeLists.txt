@@ -7,6 +7,7 @@ baton_add_test(unit/plans
     tst_planrunner.cpp
     tst_planrunnerafterwards.cpp
     tst_planrunnerowner.cpp
+    tst_plansbesidepeople.cpp
     tst_plansinmemory.cpp
     tst_durabilityrecords.cpp
     tst_planrecords.cpp

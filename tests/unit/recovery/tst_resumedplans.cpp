@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/rejoining.h"
+#include "server/plans/clusterrecords.h"
 #include "server/recovery/recoveryrecord.h"
 #include "server/store/decisions/decisions.h"
+#include "tests/support/loglines.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/plans/stagehand.h"
 #include "tests/unit/recovery/duty.h"
@@ -135,6 +137,53 @@ private Q_SLOTS:
         QVERIFY(ended.successful && ended.successor == key("b"));
     }
 
+    void theLogTellsWhatBecomesOfAFailover_data()
+    {
+        QTest::addColumn<QString>("meanwhile");
+        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("picture");
+        const auto row = [](const char *meanwhile, const char *told, const char *picture) {
+            QTest::newRow(meanwhile) << meanwhile << told << picture;
+        };
+        row("b has taken over", "finishing it", "b* c<b");
+        row("b has restarted writable", "rolling it back", "(b*<a) (c<a)");
+        row("b has taken over beside a", "b:3306 has taken over, and another server is writable too", "a* b* c<a");
+        row("b has taken over, and c too", "it is given up", "b* c*");
+        row("b has taken over, and c is recorded", "it is given up", "b* (c<a)");
+        row("b has taken over, and the backend fails", "Cannot finish", "b* (c<a)");
+    }
+    void theLogTellsWhatBecomesOfAFailover()
+    {
+        QFETCH(const QString, meanwhile);
+        QFETCH(const QString, told);
+        QFETCH(const QString, picture);
+        const LogLines log;
+        Duty duty;
+        ClusterRecord record = *recordUpdates(*duty.watch.fleet(), duty.clock.wall()).first().first().after;
+        Plan plan = planOf({one(1, StepKind::StopReceiver, "b"), one(2, StepKind::SetWriteable, "b"),
+                            one(3, StepKind::PointTo, "c", "b")});
+        plan.stages[1].pointOfNoReturn = true;
+        plan.kind = kDeadMasterKind.toString(), plan.clusterId = record.id, plan.epoch = record.epoch;
+        plan.oldMaster = key("a"), plan.successor = key("b");
+        if (meanwhile.endsWith(u"recorded"))
+            record = withMaster(record, key("c"), duty.clock.wall());
+        VERIFY_OK((ClusterRecordWriter{duty.plans, duty.decisions, duty.clock, {}}.store({{nullptr, record}})));
+        if (!meanwhile.endsWith(u"beside a"))
+            duty.kill(u"a"_s);
+        if (meanwhile.contains(u"taken over"))
+            followsNothing(duty);
+        else
+            VERIFY_OK(duty.servers.connect(key("b"))->execute(u"SET GLOBAL read_only = OFF"_s));
+        if (meanwhile.endsWith(u"c too"))
+            followsNothing(duty, u"c"_s);
+        if (meanwhile.endsWith(u"fails"))
+            VERIFY_OK(duty.store.db().write(u"drop table kv_store"_s));
+        VERIFY_OK(resume(duty, plan, {StepState::Done}, {{u"master"_s, u"a:3306"_s}, {u"receiver"_s, true}}));
+        QVERIFY2(log.with(told) == 1, qPrintable(log.all().join(u'\n')));
+        QCOMPARE(log.with(u"is left as it is"_s), meanwhile.endsWith(u"beside a") ? 1 : 0);
+        QCOMPARE(duty.servers.picture(), picture);
+    }
+
     /// It had begun to follow its successor, and was no longer marked. Alone again, it must be kept from taking writes.
     void anOldMasterWhoseReturnIsTakenBackIsMarkedAgain()
     {
@@ -174,13 +223,13 @@ private Q_SLOTS:
     }
 
 private:
-    /// `b` has forgotten its master and takes writes.
-    static void followsNothing(Duty &duty)
+    /// That server has forgotten its master and takes writes.
+    static void followsNothing(Duty &duty, const QString &host = u"b"_s)
     {
-        duty.servers.with(u"b"_s, [](MemoryServer &b) {
-            b.stopReplication(true, true);
-            b.link = {};
-            for (auto &[name, value] : b.variables) {
+        duty.servers.with(host, [](MemoryServer &server) {
+            server.stopReplication(true, true);
+            server.link = {};
+            for (auto &[name, value] : server.variables) {
                 if (name.endsWith(u"read_only"_s))
                     value = u"OFF"_s;
             }

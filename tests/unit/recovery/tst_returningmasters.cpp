@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/steps/sessions/changelock.h"
+#include "tests/support/memoryconnection.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/recovery/duty.h"
 
@@ -101,6 +103,28 @@ private Q_SLOTS:
         if (what == u"back" || what == u"marked" || what == u"pair")
             duty.servers.with(u"b"_s, [](MemoryServer &b) { b.variables[u"read_only"_s] = u"ON"_s; });
         QCOMPARE(writesAfterGuard(duty, master), writes);
+    }
+
+    /// As long as its session lives, the request may arrive before any of the fence's statements.
+    void aRequestThatWasGivenUpDoesNotUndoTheFence()
+    {
+        Duty duty;
+        Server master = *duty.server("a");
+        master.marks.downtime = lost();
+        bool hasArrived = true;
+        for (int statement = 1; std::exchange(hasArrived, false); ++statement) {
+            const std::unique_ptr<Session> givenUp = duty.servers.connect(key("a"));
+            QVERIFY(takeChangeLock(*givenUp).valueOr(false));
+            const std::shared_ptr<MemoryConnection> session = duty.servers.state(u"a"_s).connections.last();
+            duty.servers.interrupt(statement, [&hasArrived, session](MemoryServer &a) -> std::optional<Error> {
+                hasArrived = !session->isEnded;
+                if (hasArrived)
+                    a.variables[u"read_only"_s] = u"OFF"_s;
+                return {};
+            });
+            QVERIFY(!writesAfterGuard(duty, master));
+            QVERIFY(session->isEnded);
+        }
     }
 
     /// Lost replicas bear the same mark as replaced masters.

@@ -145,6 +145,25 @@ private Q_SLOTS:
         QVERIFY2(stages.isEmpty() || stages.last() == u"BACKUP STAGE END", "it would hold up DDL statements");
     }
 
+    /// MariaDB does not show LOCK TABLES. The test for it stops writes for a moment, so it is made only if something is in the way.
+    void lockedTablesPreventAHandoverAndABackupDoesNot()
+    {
+        BATON_ONLY_IF(flavorOfRun() == Flavor::MariaDB, "MySQL shows its locks");
+        for (const QString &obstacle : {u"none"_s, u"backup"_s, u"tables"_s}) {
+            ServerStage stage;
+            stage.between = [&obstacle](const QString &, const QString &question, const auto &server) {
+                const bool waits = (obstacle != u"none" && question.contains(u"BACKUP STAGE START"))
+                    || (obstacle == u"tables" && question.contains(u"WITH READ LOCK"));
+                return waits ? Answer{{}, ScriptedSession::error(1205)} : server();
+            };
+            QCOMPARE(stage.run(StepKind::AwaitWriters, u"a"_s).text.startsWith(u"a:3306 is in use"),
+                     obstacle == u"tables");
+            const QStringList heard = stage.heard(u"a"_s);
+            QCOMPARE(heard.filter(u"WITH READ LOCK"_s).isEmpty(), obstacle == u"none");
+            QCOMPARE(heard.filter(u"lock_wait_timeout"_s).last().contains(u"WITH READ LOCK"), obstacle == u"backup");
+        }
+    }
+
     void theSessionThatHoldsTheLockIsNamed()
     {
         ServerStage stage;

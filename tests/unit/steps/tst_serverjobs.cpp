@@ -94,6 +94,22 @@ private Q_SLOTS:
         }
     }
 
+    /// The former holder of the lock may have changed the server.
+    void nothingThatWasPrefetchedCountsOnceTheLockIsTaken()
+    {
+        const QString early = QStringLiteral("SELECT 1");
+        auto made = std::make_unique<ScriptedSession>();
+        const ScriptedSession &script = made->then({ResultSet(), ResultSet()}).then({lockTaken(1)});
+        PermittedSession session(std::move(made));
+        session.prefetch({{early}});
+        QVERIFY(!session.ask(QStringLiteral("SELECT 2")).error);
+        session.prefetch({{QStringLiteral("SELECT 3")}});
+        QVERIFY(session.beginExclusive().ok() && session.holdsLock());
+        QVERIFY(script.asked().last().startsWith(u"SELECT GET_LOCK"));
+        (void)session.ask(early);
+        QCOMPARE(script.asked().last(), early);
+    }
+
     void noChangeIsSentAfterTheTimeLimit()
     {
         auto made = std::make_unique<ScriptedSession>();
