@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/topology/skippedtransactions.h"
 #include "server/background/housekeeping/clusterkeeper.h"
 #include "server/store/decisions/decisions.h"
 #include "tests/support/testmain.h"
@@ -30,6 +31,7 @@ class TstClusterKeeper : public QObject
             ++shown;
             const StandingDecisions stored = DecisionTable(store.db()).readAll(clock.wall()).valueOr({});
             otherMarks.marks = stored.marks, otherMarks.records = stored.clusters;
+            otherMarks.marks[key("c")].tags = stored.tags.value(key("c"));
             watch->round();
         }
         ClusterRecord cluster() const { return *watch->fleet()->clusterOf(key("c"))->record; }
@@ -71,6 +73,18 @@ private Q_SLOTS:
         QVERIFY(s.unfenced.isEmpty());
     }
 
+    void theMembersAreProbedAgainBeforeAnAdoption()
+    {
+        Site s;
+        s.replaceDeadMasterByB();
+        VirtualTime::pass(1s);
+        s.watch->round();
+        s.servers.start(u"a"_s); // writable
+        s.clusters.tick();
+        QCOMPARE(s.cluster().master, key("a"));
+        QCOMPARE(s.audit(), u"0 ");
+    }
+
     void anOldMasterThatHasRestartedIsAskedWhoHasMadeItWritable()
     {
         for (const bool isByPerson : {false, true}) {
@@ -109,6 +123,14 @@ private Q_SLOTS:
         QVERIFY(s.cluster().id != former);
         QCOMPARE(s.audit(), u"1 new-cluster");
         QCOMPARE(s.unfenced, {key("a")});
+    }
+
+    void aReplicaThatHasHadAFilterIsTagged()
+    {
+        Site s;
+        s.servers.with(u"c"_s, [](MemoryServer &c) { c.link.ignoredTable = u"shop.orders"_s; });
+        s.tick();
+        QVERIFY(s.watch->fleet()->find(key("c"))->marks.tags.contains(kSkippedTag.toString()));
     }
 };
 

@@ -96,6 +96,17 @@ private Q_SLOTS:
         QVERIFY(!f.servers.picture().contains(u'*'));
     }
 
+    void aPlanThatHasStalledAlsoAsksTheMembersFurtherDown()
+    {
+        Failover f;
+        const Execution end = f.execute(PointTo, StepState::Done, [&f] {
+            f.hand.clock.pass(1s);
+            f.promote(u"d"_s);
+        });
+        QVERIFY2(end.errors.value(0).contains(u"d:3306 is a writable master"), qPrintable(end.errors.join(u'\n')));
+        QVERIFY(f.servers.state(u"b"_s).isOn(u"read_only"_s));
+    }
+
     void anUnconfirmedPromotionEndsIfSomebodyHasPromotedAnotherServer()
     {
         Failover f;
@@ -109,6 +120,22 @@ private Q_SLOTS:
         QVERIFY(!end.successful && !looksForAnother);
         QCOMPARE(end.errors.last(), notRolledBack("d"));
         QCOMPARE(f.stored().predecessor, key("a"));
+    }
+
+    void aReplicaThatHasCommitsOfAnUnreachableCandidateStaysBelowIt()
+    {
+        for (const bool hasCommits : {false, true}) {
+            Failover f;
+            const Execution end = f.execute(PointTo, StepState::Done, [&] {
+                if (hasCommits)
+                    f.promote(u"b"_s);
+                f.servers.write(u"b"_s);
+                f.servers.kill(u"b"_s);
+            });
+            QCOMPARE(end.errors.contains(notRolledBack("b")), hasCommits);
+            QCOMPARE(f.servers.state(u"c"_s).link.source, key(hasCommits ? "b" : "a"));
+            QVERIFY(hasCommits || f.stored().master == key("a"));
+        }
     }
 
     void onlyAStepThatConnectsADistantReplicaGetsMoreTime()

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/membership/recordupdates.h"
 #include "server/steps/sessions/changelock.h"
 #include "tests/support/memoryconnection.h"
 #include "tests/support/testmain.h"
@@ -47,10 +48,12 @@ class TstReturningMasters : public QObject
     /// Whether it takes writes once a guard has done its work.
     static bool writesAfterGuard(Duty &duty, const Server &master)
     {
+        std::atomic<bool> isSpared = false; // the guard of a stranger keeps trying
         const std::unique_ptr<MasterGuard> guard = duty.recoverer.guard(
             std::make_shared<const Server>(master),
-            {[](const InstanceKey &, const WritingEnded &) {}, [](const InstanceKey &, const QString &) {}});
-        const bool ended = test::waitUntil([&guard] { return guard->isOver(); });
+            {[](const InstanceKey &, const WritingEnded &) {},
+             [&isSpared](const InstanceKey &, const QString &why) { isSpared = why.contains(u"left alone"); }});
+        const bool ended = test::waitUntil([&] { return guard->isOver() || isSpared; });
         return !ended || !duty.servers.state(master.key().host).isOn(u"read_only"_s);
     }
     static Downtime lost() { return {u"baton"_s, kLostInRecovery.toString(), {}, Wall(4000000000s)}; }
@@ -103,6 +106,29 @@ private Q_SLOTS:
         if (what == u"back" || what == u"marked" || what == u"pair")
             duty.servers.with(u"b"_s, [](MemoryServer &b) { b.variables[u"read_only"_s] = u"ON"_s; });
         QCOMPARE(writesAfterGuard(duty, master), writes);
+    }
+
+    /// The record has b as the master, and that is dead.
+    void theFenceSparesAStrangerAndAnOldMasterThatAPersonHasPromoted()
+    {
+        for (const QString &what : {u"returned"_s, u"promoted"_s, u"stranger"_s}) {
+            Duty duty;
+            const Wall now = duty.clock.wall();
+            ClusterRecord cluster = withMaster(*recordUpdates(*duty.watch.fleet(), now)[0][0].after, key("b"), now);
+            if (what == u"promoted") // so somebody has moved c back to a
+                cluster.members[key("c")].source = key("b");
+            if (what == u"stranger") {
+                cluster.gtidSources = {u"0-9"_s};
+                cluster.members[key("a")].serverId = 9;
+                cluster.members[key("a")].uuid.clear();
+            }
+            FleetMarks marks;
+            marks.records.insert(cluster.id, std::make_shared<const ClusterRecord>(cluster));
+            marks.marks[key("a")].downtime = lost();
+            duty.watch.readMarks([&marks] { return marks; });
+            duty.kill(u"b"_s);
+            QCOMPARE(writesAfterGuard(duty, *duty.server("a")), what != u"returned");
+        }
     }
 
     /// As long as its session lives, the request may arrive before any of the fence's statements.

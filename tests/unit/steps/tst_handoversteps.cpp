@@ -164,6 +164,21 @@ private Q_SLOTS:
         }
     }
 
+    void aWriteWhileTheTablesAreUnlockedFailsTheStep()
+    {
+        BATON_ONLY_IF(flavorOfRun() == Flavor::MariaDB, "MySQL has super_read_only");
+        for (const int writes : {0, 1}) {
+            ServerStage stage;
+            ServerJob job({u"a"_s, 3306}, stage.fleet.connect({u"a"_s, 3306}));
+            QVERIFY(job.look().ok() && closeForHandover(job, {}).status.ok());
+            const StepOutcome outcome = withoutHold(job, [&] {
+                return StepOutcome{Done{}, QString::number(stage.fleet.write(u"a"_s, writes, true))};
+            });
+            QCOMPARE(outcome.text, writes ? u"an account that ignores read_only has written on a:3306"_s : u"0"_s);
+            QCOMPARE(stage.fleet.write(u"a"_s, 1, true), 0);
+        }
+    }
+
     void theSessionThatHoldsTheLockIsNamed()
     {
         ServerStage stage;
