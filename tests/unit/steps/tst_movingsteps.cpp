@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/steps/replication/waitingsteps.h"
 #include "tests/support/latch.h"
 #include "tests/support/loggedsession.h"
 #include "tests/support/testmain.h"
@@ -280,6 +281,24 @@ private Q_SLOTS:
         });
         const StepOutcome undone = stage.undo();
         QVERIFY2(!undone.status.ok() && undone.text.contains(u"1045"), qPrintable(undone.text));
+    }
+
+    void theReplicationAccountIsAdvisedOnlyIfTheLoginIsRefused()
+    {
+        constexpr int kAccessDenied = 1045, kBinlogPurged = 1236, kUnreachable = 2003;
+        for (const int error : {kAccessDenied, kBinlogPurged, kUnreachable}) {
+            ServerStage stage;
+            stage.fleet.with(u"b"_s, [error](MemoryServer &b) {
+                b.stopReplication(true, false);
+                b.link.receiverError = error;
+            });
+            ServerJob job({u"b"_s, 3306}, stage.fleet.connect({u"b"_s, 3306}));
+            const Status checked = checkLogsIn(job, stage.clock);
+            const QString told = checked.ok() ? QString() : QString(checked.error().message);
+            QCOMPARE(told.endsWith(u"then: `baton start-replica b:3306`"), error != kUnreachable);
+            QCOMPARE(told.contains(u"replication account"), error == kAccessDenied);
+            QCOMPARE(told.contains(u"(1236). Remove that cause"), error == kBinlogPurged);
+        }
     }
 
     void aDetachedReplicaWithoutGtidFollowsAgain()

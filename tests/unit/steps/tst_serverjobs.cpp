@@ -110,6 +110,53 @@ private Q_SLOTS:
         QCOMPARE(script.asked().last(), early);
     }
 
+    void aPrefetchedResultOutlastsNeitherItsConnectionNorItsWork()
+    {
+        const QString early = QStringLiteral("SELECT 1"), other = QStringLiteral("SELECT 2");
+        auto made = std::make_unique<ScriptedSession>();
+        ScriptedSession &script = made->then({ResultSet(), ResultSet()}).then({ResultSet(), ResultSet()});
+        Bench b;
+        ServerJobs jobs{
+            b.clock, b.pool, {}, [&made](const InstanceKey &, const LinkOptions &) { return std::move(made); }};
+        const auto ask = [&](ServerJob &job) -> Status {
+            for (const QString &query : {early, other}) {
+                script.reconnect();
+                job.link.prefetch({{query}});
+                (void)job.link.ask(QStringLiteral("SELECT 3"));
+            }
+            return Status(job.link.ask(early).error.value_or(Error()));
+        };
+        QVERIFY(!jobs.with<Done>(kA, 20s, ask).ok());
+        QCOMPARE(script.asked().last(), early);
+        QVERIFY(jobs.with<bool>(kA, 20s, [&](ServerJob &job) { return job.link.ask(other).sets.isEmpty(); })
+                    .valueOr(false));
+        QCOMPARE(script.asked().last(), other);
+    }
+
+    /// The server may not have noticed yet that the former connection is gone.
+    void theLockIsTakenFromALostConnectionAndThenReleased()
+    {
+        auto made = std::make_unique<ScriptedSession>();
+        ScriptedSession &script =
+            made->then({lockTaken(1)}).then({lockTaken(0)}).then({}).then({lockTaken(1)}).then({});
+        PermittedSession session(std::move(made));
+        QVERIFY(session.beginExclusive().ok());
+        script.reconnect();
+        QVERIFY(session.beginExclusive().ok() && session.holdsLock());
+        QVERIFY(session.releaseLock().ok() && !session.holdsLock());
+        QVERIFY(script.allGiven());
+    }
+
+    void aRequestWhoseConnectionIsLostIsNotSentAgain()
+    {
+        auto made = std::make_unique<ScriptedSession>();
+        const ScriptedSession &script = *made;
+        PermittedSession session(std::move(made));
+        session.takeLockInNextRequest();
+        QVERIFY(session.ask(QStringLiteral("SELECT 2")).error);
+        QCOMPARE(script.asked().size(), 1);
+    }
+
     void noChangeIsSentAfterTheTimeLimit()
     {
         auto made = std::make_unique<ScriptedSession>();
@@ -243,8 +290,11 @@ private Q_SLOTS:
         QCOMPARE(b.markOf(kA), 0u);
         const auto read = [](ServerJob &job) -> Result<quint32> { return job.instance.serverId; };
         QCOMPARE(b.jobs.with<quint32>(kA, 20s, read, {}, ServerJobs::Work::Step).valueOr(0), 7u);
+        QVERIFY(b.mark(kA, 5).ok());
         b.jobs.unreserve({kA});
         QCOMPARE(b.markOf(kA), 7u);
+        b.jobs.reserve({kA});
+        QVERIFY2(b.markOf(kA) == 0, "the extra connection has ended with its reservation");
     }
 
     void aFailedJobKeepsItsSeat()
