@@ -135,6 +135,7 @@ private Q_SLOTS:
         QCOMPARE(pager.during(100, {}), u"");
         pager.servers.find(u"r"_s).downtimed();
         QCOMPARE(pager.during(20, {}), u"15 resolved replica not-replicating silenced");
+        QCOMPARE(pager.during(20, {ofReplica(u"not-replicating")}), u"");
     }
 
     void theNextAlertOfAServerFiresBeforeTheLastIsResolved()
@@ -173,8 +174,29 @@ private Q_SLOTS:
         QCOMPARE(pager.during(40, {route}), u"30 firing route wrong-route");
         QCOMPARE(pager.last.value(u"summary").toString(),
                  u"2 routes may not lead to their masters. Cluster blog: The proxy is down. Run: baton status");
+        QVERIFY(!pager.last.contains(u"server") && !pager.last.contains(u"cluster"));
+        QVERIFY(silenceOf(u"alert.route"_s, pager.last, {}).isEmpty());
         pager.others.clear();
         QCOMPARE(pager.during(40, {}), u"30 resolved route wrong-route");
+    }
+
+    void theAlertOfAFailureTellsWhyItLastsAndWhatEndsIt()
+    {
+        ClusterProblem gate = blocked(u"filtered-out"_s);
+        gate.riskyCommand = AdvisedCommand{u"recover"_s, keyOf(u"m"_s)};
+        Pager pager;
+        QCOMPARE(pager.during(11, {deadMaster(), gate}), u"10 firing problem filtered-out");
+        QStringList members;
+        for (const QString &name : {u"code"_s, u"server"_s, u"cluster"_s, u"state"_s, u"command"_s})
+            members << pager.last.value(name).toString();
+        QCOMPARE(members.join(u'|'), u"DeadMaster|m:3306|shop|failed|baton explain shop");
+        const QString summary = pager.last.value(u"summary").toString();
+        QVERIFY2(summary.count(u"It is dead.") == 1 && summary.count(u"Otherwise: ") == 1
+                     && summary.contains(u"it may not") && summary.contains(u"`baton recover m:3306`")
+                     && !summary.contains(u"Next:"),
+                 qPrintable(summary));
+        QVERIFY(pager.last.value(u"title").toString().contains(u"m:3306"));
+        QCOMPARE(silenceOf(u"alert.problem"_s, pager.last, {}).keys(), {u"forgotten"_s});
     }
 
     void aRemedyIsOfferedOnlyWithItsConditions_data()

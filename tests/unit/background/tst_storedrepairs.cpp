@@ -25,8 +25,8 @@ class TstStoredRepairs : public QObject
             server("a").marks.record = SharedRecord(ServerRecord{.repair = PendingRepair{.master = keyOf(u"m"_s)}});
         }
 
-        /// What one tick leads to.
-        QString tick(const Admit &admit = admitAll)
+        /// What so many ticks lead to, a minute apart.
+        QString tick(const Admit &admit = admitAll, int times = 1)
         {
             QStringList done;
             FleetSnapshot snapshot = snapshotOf(cluster());
@@ -42,8 +42,12 @@ class TstStoredRepairs : public QObject
                 [&](const ChangeOrder &order) { return done << order.command, result; });
             parts.reviewRepair = [&](const InstanceKey &) { return done << u"review"_s, isDue; };
             Repairer repairer(parts, policy);
-            repairer.tick(admit);
-            VirtualTime::pass(1s);
+            for (; times > 0; --times) {
+                repairer.tick(admit);
+                VirtualTime::pass(1s);
+                clock.pass(1min);
+            }
+            failing = repairer.failing().value(keyOf(u"a"_s));
             repairer.stop();
             return done.join(u' ');
         }
@@ -51,6 +55,7 @@ class TstStoredRepairs : public QObject
         HandClock clock;
         Result<bool> isDue = true;
         Status result = Done{};
+        QString failing;
     };
 
 private Q_SLOTS:
@@ -74,6 +79,18 @@ private Q_SLOTS:
         const Admit notForMaster = [](AutoAction, const InstanceKey &server) { return server != keyOf(u"m"_s); };
         QCOMPARE(s.tick(), u"review repair");
         QCOMPARE(s.tick(notForMaster), u"review");
+    }
+
+    void aRefusedReviewIsAFailureOnlyWithoutABlocker()
+    {
+        const LogLines log;
+        Site s;
+        s.isDue = Error{ErrorCode::Refused, u"not now"_s};
+        QCOMPARE(s.tick(refusing(AutoAction::Repair), 4), u"review review review review");
+        QCOMPARE(s.failing, QString());
+        QCOMPARE(log.all(), QStringList());
+        QCOMPARE(s.tick(admitAll, 4), u"review review review review");
+        QVERIFY2(s.failing.endsWith(u"has to wait: not now"), qPrintable(s.failing));
     }
 
     void whatKeepsItWaitingIsLogged()

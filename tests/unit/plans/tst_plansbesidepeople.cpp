@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/masterchange.h"
 #include "server/plans/clusterrecords.h"
 #include "server/store/tables/clusterrecordtable.h"
+#include "server/store/tables/serverrecordtable.h"
 #include "tests/support/distantsession.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/plans/plantown.h"
@@ -135,6 +137,57 @@ private Q_SLOTS:
             QCOMPARE(end.errors.contains(notRolledBack("b")), hasCommits);
             QCOMPARE(f.servers.state(u"c"_s).link.source, key(hasCommits ? "b" : "a"));
             QVERIFY(hasCommits || f.stored().master == key("a"));
+        }
+    }
+
+    /// The candidate is recorded already, and replicates from its donor c, which then looks like the master.
+    void aDonorEndsTheRollbackOnlyIfSomebodyMayHavePromotedIt()
+    {
+        for (const bool isPromoted : {false, true}) {
+            Failover f;
+            f.servers.start(u"a"_s);
+            f.servers.with(u"b"_s, [](MemoryServer &b) { b.stopReplication(true, false); });
+            f.servers.write(u"a"_s);
+            f.servers.kill(u"a"_s);
+            f.plan.stages = {f.one(StopReceiver, "b"), f.one(Fetch, "b", "c"), stage({hooksStep(8, "Veto")}),
+                             f.plan.stages.last()};
+            const auto record = std::make_shared<const ClusterRecord>(f.stored());
+            VERIFY_OK(f.writer.store(
+                {{record, withPromotion(*record, f.hand.recovery.uid, key("b"), false, f.hand.clock.wall())}}));
+            const Execution end =
+                f.execute(Fetch, StepState::Done, [&] { isPromoted ? f.promote(u"c"_s) : f.servers.kill(u"c"_s); });
+            QVERIFY2(end.errors.contains(notRolledBack("c")) == isPromoted, qPrintable(end.errors.join(u'\n')));
+            QCOMPARE(f.servers.state(u"b"_s).link.source, key(isPromoted ? "c" : "a"));
+        }
+    }
+
+    /// The old master was attached to its successor before the promotion, which then fails.
+    void anOldMasterTakesWritesAgainOnlyWithoutItsNewSource()
+    {
+        for (const QString &what : {u"refused"_s, u"unconfirmed"_s, u"refused, and so is the undo"_s}) {
+            PlanTown town;
+            town.hand.policy.credentialsQuery = u"SELECT 'repl' AS user, 'secret' AS password"_s;
+            town.servers.with(u"b"_s, [](MemoryServer &b) { b.link = {}; });
+            Plan plan = planOf({town.one(SetReadOnly, "a"), town.one(Attach, "a", "b"), town.one(SetWriteable, "b")});
+            plan.kind = kChangeKind.toString(), plan.oldMaster = key("a"), plan.successor = key("b");
+            plan.stages[1].steps[0].text = kBeforePromotion;
+            plan.stages[1].pointOfNoReturn = plan.stages[2].pointOfNoReturn = true;
+            if (what == u"unconfirmed")
+                town.servers.loseAnswer(u"SET GLOBAL read_only = OFF"_s, false);
+            else
+                town.servers.refuse(u"SET GLOBAL read_only = OFF"_s, 1);
+            town.hand.events.onEvent = [&](const Event &event) {
+                const auto *step = std::get_if<event::RecoveryStep>(&event);
+                if (step && step->step.state == StepState::Failed && what.endsWith(u"undo"))
+                    town.servers.refuse(u"STOP"_s, 9);
+            };
+            const Execution end = town.hand.execute(plan);
+            QVERIFY2(town.servers.picture().startsWith(what == u"refused" ? u"a* b " : u"a<b b "),
+                     qPrintable(what + town.servers.picture() + end.errors.join(u'\n')));
+            QCOMPARE(end.errors.contains(u"b:3306 may have accepted writes, so it stays the new master"),
+                     what != u"refused");
+            const std::optional<PendingRepair> repair = town.hand.plans.recordOf(key("a"))->record.repair;
+            QVERIFY2(!repair || repair->source != InstanceKey(), "no repair detaches it later");
         }
     }
 

@@ -5,6 +5,7 @@ baton_add_test(unit/recovery
   SOURCES
     ../decisions/story.cpp ${PROJECT_SOURCE_DIR}/tests/support/memorywatch.cpp
     tst_demotedmasterguard.cpp tst_demotedmasters.cpp
+    tst_failedcluster.cpp
     tst_hooks.cpp
     tst_hooktrial.cpp
     tst_failuremonitor.cpp
@@ -19,5 +20,5 @@ baton_add_test(unit/recovery
     tst_replacements.cpp tst_resumedplans.cpp tst_returningmasters.cpp
     tst_traffichold.cpp
     tst_pooledsessions.cpp
-  ALONE tst_pooledsessions.cpp
+  ALONE tst_failedcluster.cpp tst_pooledsessions.cpp
   LINK baton_recovery baton_memoryfleet)

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "server/plans/clusterrecords.h"
 #include "server/recovery/recoveryrecord.h"
@@ -29,7 +30,7 @@ class TstResumedPlans : public QObject
     }
     /// Another process has begun that plan, and came to these states of its first steps. This process goes on with it.
     static Status resume(Duty &duty, const Plan &plan, const QList<StepState> &states, const QJsonObject &prior = {},
-                         bool isRecovery = false)
+                         bool isRecovery = false, bool haveRebuildHooksSucceeded = false)
     {
         const QString uid = u"1:a"_s;
         if (isRecovery)
@@ -52,6 +53,7 @@ class TstResumedPlans : public QObject
         BATON_CHECK(duty.store.db().write(u"update baton_plan_owner set heartbeat = 0"_s));
         UnfinishedPlan left;
         left.uid = uid;
+        left.haveRebuildHooksSucceeded = haveRebuildHooksSucceeded;
         duty.recoverer.resume(left);
         return Done{};
     }
@@ -99,6 +101,22 @@ private Q_SLOTS:
         VERIFY_OK(resume(duty, plan, {StepState::Done, StepState::Done, StepState::Started}));
         QCOMPARE(duty.planState(), u"done"_s);
         QCOMPARE(duty.servers.picture(), u"a* b<a c<a"_s);
+    }
+
+    /// The node that ran them could not record their end.
+    void aRebuildGoesOnOnlyIfItsHooksAreKnownToHaveSucceeded()
+    {
+        for (const bool isKnown : {true, false}) {
+            Duty duty;
+            duty.servers.with(u"c"_s, [](MemoryServer &c) { c.stopReplication(true, true); });
+            const Plan plan = change({stage({hooksStep(1, "Other", OnFailure::Continue)}),
+                                      stage({hooksStep(2, qPrintable(kRebuildHooks.toString()))}, true),
+                                      one(3, StepKind::Attach, "c", "a")});
+            VERIFY_OK(resume(duty, plan, {StepState::Failed, StepState::Started}, {}, false, isKnown));
+            QCOMPARE(duty.planState(), isKnown ? u"done"_s : u"failed"_s);
+            QCOMPARE(duty.servers.picture(), isKnown ? u"a* b<a c<a"_s : u"a* b<a (c<a)"_s);
+            QVERIFY(duty.plans.steps(u"1:a"_s)->first().state == StepState::Failed);
+        }
     }
 
     /// A hook that moves the master's address must not act for another kind of server.

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/membership/recordupdates.h"
 #include "server/steps/sessions/changelock.h"
+#include "server/store/tables/serverrecordtable.h"
+#include "tests/support/loglines.h"
 #include "tests/support/memoryconnection.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/recovery/duty.h"
@@ -215,6 +217,20 @@ private Q_SLOTS:
         duty.recoverer.reopen(key("a"));
         QVERIFY(duty.servers.state(u"a"_s).events.at(u"shop.tidy"_s).isOn());
         QCOMPARE(duty.servers.picture(), u"a* b<a c<a"_s);
+    }
+
+    /// That replica may have been promoted.
+    void aMasterStaysReadOnlyWhileAReplicaIsSilentAndTheLogSaysSo()
+    {
+        const LogLines log;
+        Duty duty;
+        VERIFY_OK(duty.servers.connect(key("a"))->execute(u"SET GLOBAL read_only = ON"_s));
+        duty.kill(u"b"_s);
+        duty.recoverer.reopen(key("a"));
+        QVERIFY(duty.servers.state(u"a"_s).isOn(u"read_only"_s));
+        QCOMPARE(log.with(u"a:3306 stays read-only after its failover was rolled back"_s), 1);
+        const PendingRepair repair = duty.plans.recordOf(key("a"))->record.repair.value_or(PendingRepair());
+        QVERIFY(repair.isWritable && repair.mustRespond.contains(key("b")));
     }
 
     void whatIsToldOfAReturn_data()
