@@ -138,17 +138,18 @@ Status Repairer::move(const InstanceKey &replica, const InstanceKey &master, con
 Attempts::End Repairer::finishStored(const InstanceKey &server, const InstanceKey &master, const Admit &admit) const
 {
     const Result<bool> isDue = m_parts.reviewRepair(server);
-    if (!isDue.ok())
-        return endOfRepair(isDue.error(),
-                           u"What an earlier plan could not do on %1 has to wait"_s.arg(server.toString()));
     // A detached replica is a cluster of its own, which the blockers of its master would not cover.
     const FleetPtr fleet = m_parts.fleet();
     const bool isApart = fleet->clusterOf(server) != fleet->clusterOf(master);
     const auto isAdmitted = [&] {
         return admit(AutoAction::Repair, server) && (!isApart || admit(AutoAction::Repair, master));
     };
-    if (!*isDue || !isAdmitted())
+    // A blocker is no failure, which would still be reported after the blocker has ended.
+    if (!isDue.valueOr(true) || !isAdmitted())
         return {2s};
+    if (!isDue.ok())
+        return endOfRepair(isDue.error(),
+                           u"What an earlier plan could not do on %1 has to wait"_s.arg(server.toString()));
     const Status done = m_parts.carryOut(automaticOrder(Orderer::Baton, kRepairCommand.toString(), server), isAdmitted);
     if (!done.ok())
         return endOfRepair(done, u"What an earlier plan could not do on %1 has failed again"_s.arg(server.toString()));

@@ -179,11 +179,13 @@ Status checkLogsIn(ServerJob &job, const Clock &clock)
         link.ioThread == ThreadState::Stopped && link.lastIoErrno != 0 && !isConnectError(link.lastIoErrno);
     if (link.lastIoErrno != kAccessDenied && !hasGivenUp)
         return Done{};
+    const QString remedy = link.lastIoErrno == kAccessDenied
+        ? QStringLiteral("Give it the replication account with CHANGE MASTER")
+        : QStringLiteral("Remove that cause");
     return Error{ErrorCode::Conflict,
-                 QStringLiteral("%1 no longer replicates from %2: %3 (%4). Give it the replication account with CHANGE "
-                                "MASTER, then: `baton start-replica %1`")
+                 QStringLiteral("%1 no longer replicates from %2: %3 (%4). %5, then: `baton start-replica %1`")
                      .arg(job.instance.key.toString(), link.master.toString(), link.lastIoError.simplified(),
-                          QString::number(link.lastIoErrno))};
+                          QString::number(link.lastIoErrno), remedy)};
 }
 
 /// Whether the SQL thread commits nothing for a moment although it has work. A STOP would wait for the end of that transaction.
