@@ -76,7 +76,7 @@ class MistakingStoppedReceivers(Scenario):
         evidence = found["evidence"]
         self.assertEqual(evidence["gate"]["gate"], "evidence-lacking")
         self.assertIn("cannot tell whether", evidence["gate"]["why"])
-        self.assertIn("start its replication", evidence["gate"]["remedy"])
+        self.assertIn("baton start-replica", evidence["gate"]["remedy"])
         witnesses = {one["key"]["Port"]: one for one in evidence["witnesses"]}
         for node in self.sb.nodes[1:]:
             self.assertIn("stopped", witnesses[node.port]["said"])

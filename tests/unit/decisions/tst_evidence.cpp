@@ -80,7 +80,7 @@ private Q_SLOTS:
                {QStringLiteral("[5.000] master-answers"), QStringLiteral("[10.000] unproven"),
                 QStringLiteral("[60.000] unproven")});
         QVERIFY2(story.last().why.contains(QStringLiteral("somebody stopped it")), qPrintable(story.last().why));
-        QVERIFY(story.last().remedy.contains(QStringLiteral("start its replication")));
+        QVERIFY(story.last().remedy.contains(QStringLiteral("baton start-replica")));
     }
 
     /// Replicas still wait for their next attempt after an outage that is over; then Baton alone loses the master.

@@ -229,7 +229,7 @@ private Q_SLOTS:
         });
         QHash<QString, LoggedSession> logs;
         logs[u"b"_s].binary(u"binlog.000001"_s, {u"Query mark 1"_s, u"Query of x"_s});
-        logs[u"b"_s].relay(logOf(u"relay.000001"_s, {u"Query mark 1"_s, u"Query y"_s}));
+        logs[u"b"_s].relay(logOf(u"relay.000002"_s, {u"Query mark 1"_s, u"Query y"_s}));
         logs[u"c"_s].binary(u"binlog.000001"_s, {u"Query mark 1"_s, u"Query y"_s});
         stage.between = [&](const QString &host, const QString &question, const auto &server) {
             return question.startsWith(u"SHOW BIN") || question.startsWith(u"SHOW RELAYLOG") ? logs[host].ask(question)
