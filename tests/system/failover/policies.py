@@ -344,6 +344,34 @@ class SkippedAbove(Managed):
         self.await_refusal("has skipped a transaction")
 
 
+class RelayLogWhileBatonIsDown(Managed):
+    nodes = 2
+
+    def fail_with_unapplied_row(self):
+        replica = self.sb.node("n2")
+        self.await_set("n1", "n2")
+        self.baton.kill9()
+        replica.sql(f"STOP {self.kind.replica_word} SQL_THREAD")
+        self.sb.master.sql("CREATE DATABASE acknowledged")
+        self.sb.fault("n1", "kill9")
+        return replica
+
+    def test_a_deleted_one_prevents_the_failover(self):
+        self.ends_otherwise = "only the dead master has the last commit"
+        replica, word = self.fail_with_unapplied_row(), self.kind.replica_word
+        change = "CHANGE MASTER TO MASTER_CONNECT_RETRY = 1" if word == "SLAVE" else "CHANGE REPLICATION SOURCE TO SOURCE_CONNECT_RETRY = 1"
+        replica.sql(f"STOP {word}; {change}; START {word}")
+        self.baton.start()
+        self.await_refusal("may have been only in the relay log of")
+
+    def test_an_intact_one_is_applied(self):
+        replica = self.fail_with_unapplied_row()
+        replica.sql(f"START {self.kind.replica_word} SQL_THREAD")
+        self.baton.start()
+        self.baton.wait_recovered("n1")
+        self.assertTrue(replica.sql("SHOW DATABASES LIKE 'acknowledged'"))
+
+
 class Alerting(Managed):
     nodes, same_everywhere = 2, True
 
