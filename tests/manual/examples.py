@@ -15,7 +15,8 @@ COMMAND = re.compile(r"^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
 VARYING = re.compile(
     r"\d{4}-\d\d-\d\d(?:[ T]\d\d:\d\d(?::\d\d)?(?:\.\d+)?Z?)?|\b\d\d:\d\d:\d\d(?:\.\d+)?"
     r"|\b\d+(?:\.\d+)? ?(?:µs|ms|s|min|h)\b(?: \d+ (?:s|min)\b)?|\b\d+(?= +0 +passed)"
-    r"|\b\d{10,}(?::[0-9a-f]+)?\b|\b[0-9a-f]{12,}\b|(?<=\.\d{6}):\d+|\b(?P<origin>\d+-\d+-)\d+\b")
+    r"|\b\d{10,}(?::[0-9a-f]+)?\b|\b[0-9a-f]{12,}\b|(?<=\.\d{6}):\d+"
+    r"|(?<=-[0-9a-f]{12}):\d+(?:-\d+)?\b|\b(?P<origin>\d+-\d+-)\d+\b")
 _writing = threading.Lock()
 
 
