@@ -13,6 +13,7 @@
 #include "model/planning/repair/repairneeds.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/drainedservers.h"
+#include "model/topology/replicationfilters.h"
 #include "model/topology/skippedtransactions.h"
 
 #include <algorithm>
@@ -253,7 +254,9 @@ void addMembers(const Explanation &told, Found &found)
             found.independent << unfinishedRebuildProblem(*server);
             continue;
         }
-        if (instance.isReplica() && hasSkipped(*server))
+        const bool isFilteredOnPurpose = server->marks.tags.value(kSkippedTag.toString()) == kSkippedByFilters
+            && lacksFilteredData(*told.cluster, *server);
+        if (instance.isReplica() && hasSkipped(*server) && !isFilteredOnPurpose)
             found.independent << warningAbout(*server, u"skipped", {skippedText(*server)},
                                               {u"rebuild-or-compare", {untagLine(*server)}});
         if (instance.isReplica() && isExcusedByDrain(*server) && !server->marks.downtime)

@@ -10,22 +10,10 @@
 
 namespace baton {
 
-/// Whether its filters, or those of a source above it, leave out data that the master has.
-static bool lacksFilteredData(const Cluster &cluster, const Server &server)
-{
-    const Server *next = &server;
-    for (int depth = 0; next != nullptr && depth < server.depth; ++depth) {
-        if (hasOtherFiltersThanMaster(cluster, *next))
-            return !server.marks.tags.contains(kFilteredReaderTag.toString());
-        next = cluster.find(next->instance.replication.master).get();
-    }
-    return false;
-}
-
 bool isExcludedFromReads(const Cluster &cluster, const Server &server, const ReaderRules &rules)
 {
-    return lacksFilteredData(cluster, server) || server.marks.downtime || isInDrain(server)
-        || server.marks.tags.contains(kDrainedTag.toString())
+    return (lacksFilteredData(cluster, server) && !server.marks.tags.contains(kFilteredReaderTag.toString()))
+        || server.marks.downtime || isInDrain(server) || server.marks.tags.contains(kDrainedTag.toString())
         || server.instance.replication.sqlDelay > rules.mostLagSeconds || server.instance.isBinlogServer();
 }
 

@@ -31,4 +31,15 @@ bool hasOtherFiltersThanMaster(const Cluster &cluster, const Server &replica)
            });
 }
 
+bool lacksFilteredData(const Cluster &cluster, const Server &server)
+{
+    const Server *next = &server;
+    for (int depth = 0; next != nullptr && depth < server.depth; ++depth) {
+        if (hasOtherFiltersThanMaster(cluster, *next))
+            return true;
+        next = cluster.find(next->instance.replication.master).get();
+    }
+    return false;
+}
+
 } // namespace baton

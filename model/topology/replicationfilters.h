@@ -13,4 +13,7 @@ constexpr QStringView kFilteredReaderTag = u"baton-filtered-reader";
 /// filters that two or more replicas all share are taken to be its own too.
 bool hasOtherFiltersThanMaster(const Cluster &cluster, const Server &replica);
 
+/// Whether it has such filters, or a source above it has.
+bool lacksFilteredData(const Cluster &cluster, const Server &server);
+
 } // namespace baton

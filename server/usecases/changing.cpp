@@ -226,7 +226,7 @@ Result<Plan> TopologyChanges::planNow(ServerJobs &jobs, const ChangeOrder &order
             concerned << InstanceKey::parse(plan.error().reason.args().value(0)).valueOr({});
         concerned.removeIf([&](const InstanceKey &key) { return asked.contains(key) || !fleet.find(key); });
         if (concerned.isEmpty())
-            return plan;
+            return plan.ok() ? withCloneChecked(jobs, *plan, fleet) : plan;
         lookAt(jobs, concerned, fleet, asked);
         if (order.command == u"set-writeable" && addUnknownSuccessor(fleet, stored, m_parts.plans))
             lookAt(jobs, {masterOf(fleet, order.server)->key()}, fleet, asked);
@@ -250,12 +250,11 @@ Result<Plan> TopologyChanges::preview(const ChangeOrder &order)
     if (const Status free = m_parts.serverClaims.check(plan); !free.ok() && free.error().code == ErrorCode::Conflict)
         plan.warn(free.error());
     const QStringList accounts = missingAccounts(jobs, plan, *fleet, settings->policy);
-    if (!accounts.isEmpty() && (order.command == kRejoinCommand || cloneDonorOf(plan).isValid()))
+    if (!accounts.isEmpty() && (order.command == kRejoinCommand || donorOf(plan, StepKind::Clone).isValid()))
         return cannotPlan(u"no-replication-account", QStringLiteral("%1"), {accounts.first()});
     plan.leavesDetached = !accounts.isEmpty();
     plan.warnOfEach(u"no-replication-account", accounts);
     addSavingForecast(m_parts, jobs, plan, settings->policy);
-    BATON_CHECK(checkClone(jobs, plan, *fleet));
     if (plan.isSwitch())
         plan.warnOfEach(u"old-master-in-use",
                         warningsOfMaster(jobs, plan.oldMaster, isForced(order), settings->policy.movesEvents));
@@ -401,14 +400,11 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
         if (plan->stages.isEmpty()) // nothing is left to do
             return {Done{}, *plan};
         // Without an account, every attempt of a repair would fail and fill the audit, and a clone would delete the data in vain.
-        if (order.command == kRepairCommand || cloneDonorOf(*plan).isValid()) {
+        if (order.command == kRepairCommand || donorOf(*plan, StepKind::Clone).isValid()) {
             if (const QStringList why = missingAccounts(jobs, *plan, *m_parts.fleet(), settings->policy);
                 !why.isEmpty())
                 return {cannotPlan(u"no-replication-account", QStringLiteral("%1"), {why.first()})};
         }
-        Plan withWarnings = *plan; // which only a preview shows
-        if (const Status may = checkClone(jobs, withWarnings, *m_parts.fleet()); !may.ok())
-            return {may};
         if (const Status free = m_parts.serverClaims.check(*plan); !free.ok())
             return {nothingDone(free.error())};
         if (const Status tried = tryRebuildHooks(m_parts.hooks, *plan, m_parts.nodeHost, m_stopping); !tried.ok())

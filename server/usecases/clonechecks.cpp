@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/clonechecks.h"
 
-#include "model/planning/changes/rebuilding.h"
+#include "model/topology/skippedtransactions.h"
 #include "server/mysql/heldrights.h"
 #include "server/steps/sessions/clientsessions.h"
 
@@ -33,6 +33,20 @@ Result<QStringList> tablesNotCloned(ServerJob &job)
     return names;
 }
 
+/// Changes the step that would remove the tag of an unfinished rebuild.
+void tagAsIncomplete(Plan &plan)
+{
+    for (Stage &stage : plan.stages) {
+        for (Step &step : stage.steps) {
+            if (step.text != kSkippedTag)
+                continue;
+            step.kind = StepKind::PutTag;
+            step.text = u"%1=%2"_s.arg(kSkippedTag, kEmptyTables);
+            step.why = Phrase(u"A failover avoids it until it is rebuilt, or you remove this tag.");
+        }
+    }
+}
+
 Status checkAllIsCopied(ServerJobs &jobs, Plan &plan, const InstanceKey &donor)
 {
     const Result<QStringList> tables = jobs.with<QStringList>(donor, kTimeLimit, tablesNotCloned);
@@ -47,12 +61,13 @@ Status checkAllIsCopied(ServerJobs &jobs, Plan &plan, const InstanceKey &donor)
     const Error refusal = cannotPlan(
         u"clone-omits-tables",
         u"a clone copies only InnoDB tables, so these of %1 would arrive empty: %2. Convert them to InnoDB, or copy with "
-        "a hook. If you do not need their rows, add --force"_s,
-        {donor.toString(), tables->join(u", ")});
+        "a hook. If you do not need their rows: `baton rebuild %3 --force`"_s,
+        {donor.toString(), tables->join(u", "), plan.order.server.toString()});
     if (!plan.order.force)
         return refusal;
     plan.warn(u"clone-omits-tables", u"these tables do not use InnoDB, and will arrive empty: %1"_s,
               {tables->join(u", ")});
+    tagAsIncomplete(plan);
     return Done{};
 }
 
@@ -93,14 +108,15 @@ void warnOfCloneStart(ServerJobs &jobs, Plan &plan, const Instance &donor)
 
 } // namespace
 
-Status checkClone(ServerJobs &jobs, Plan &plan, const FleetSnapshot &fleet)
+Result<Plan> withCloneChecked(ServerJobs &jobs, Plan plan, const FleetSnapshot &fleet)
 {
-    const ServerPtr donor = fleet.find(cloneDonorOf(plan));
+    const ServerPtr donor = fleet.find(donorOf(plan, StepKind::Clone));
     if (!donor)
-        return Done{};
+        return plan;
     BATON_CHECK(checkAllIsCopied(jobs, plan, donor->key()));
     warnOfCloneStart(jobs, plan, donor->instance);
-    return checkNothingHoldsLocks(jobs, plan.order.server);
+    BATON_CHECK(checkNothingHoldsLocks(jobs, plan.order.server));
+    return plan;
 }
 
 } // namespace baton

@@ -8,7 +8,7 @@
 namespace baton {
 
 /// Asks the two servers of a clone before it deletes anything. An error if the copy would lack rows or would wait for a lock; what
-/// cannot be ruled out becomes a warning of the plan. Passes for other plans.
-Status checkClone(ServerJobs &jobs, Plan &plan, const FleetSnapshot &fleet);
+/// cannot be ruled out becomes a warning. A copy that is forced without those rows gets a tag. Other plans are returned as they are.
+Result<Plan> withCloneChecked(ServerJobs &jobs, Plan plan, const FleetSnapshot &fleet);
 
 } // namespace baton

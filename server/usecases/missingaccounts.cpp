@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/missingaccounts.h"
 
-#include "model/planning/changes/rebuilding.h"
 #include "server/steps/checks/logintrials.h"
 #include "server/steps/replication/attaching.h"
 
@@ -29,7 +28,7 @@ static Phrase missingAccount(ServerJobs &jobs, const Step &attach, const Instanc
 
 Phrases missingAccounts(ServerJobs &jobs, const Plan &plan, const FleetSnapshot &fleet, const Policy &policy)
 {
-    const InstanceKey donor = cloneDonorOf(plan);
+    const InstanceKey donor = donorOf(plan, StepKind::Clone);
     Phrases texts;
     for (const Stage &stage : plan.stages) {
         for (const Step &step : stage.steps) {

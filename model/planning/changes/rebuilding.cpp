@@ -308,15 +308,6 @@ Status canClone(const Instance &server, const Instance &donor)
         {server.key.toString(), server.version.text(), donor.key.toString(), donor.version.text()});
 }
 
-InstanceKey cloneDonorOf(const Plan &plan)
-{
-    for (const Stage &stage : plan.stages) {
-        if (const auto clone = std::ranges::find(stage.steps, StepKind::Clone, &Step::kind); clone != stage.steps.end())
-            return clone->other;
-    }
-    return {};
-}
-
 Status rebuild(const Change &change)
 {
     BATON_CHECK(checkIsIdle(change));

@@ -18,9 +18,6 @@ constexpr Duration kCopyBudget = std::chrono::hours(24);
 /// Whether MySQL's clone plugin can copy `donor` to `server`, as far as versions and gtid_mode tell; the error says why not.
 Status canClone(const Instance &server, const Instance &donor);
 
-/// The server that the plan clones; invalid if it has no clone.
-InstanceKey cloneDonorOf(const Plan &plan);
-
 /// Plans the copy, after which the server follows its successor. Refused for a server that takes writes, has replicas, or replicates from a
 /// master that was not replaced. The plan warns of the transactions that will be lost, or that the server can follow without a copy.
 Status rebuild(const Change &change);

@@ -31,6 +31,15 @@ QList<InstanceKey> changedBy(const Plan &plan)
     return servers;
 }
 
+InstanceKey donorOf(const Plan &plan, StepKind kind)
+{
+    for (const Stage &stage : plan.stages) {
+        if (const auto step = std::ranges::find(stage.steps, kind, &Step::kind); step != stage.steps.end())
+            return step->other;
+    }
+    return {};
+}
+
 QList<InstanceKey> serversOf(const Plan &plan)
 {
     QList<InstanceKey> servers;

@@ -256,6 +256,8 @@ inline bool replacesMaster(const Plan &plan)
 QList<InstanceKey> serversOf(const Plan &plan);
 /// Those of them that it changes.
 QList<InstanceKey> changedBy(const Plan &plan);
+/// The server that the plan's Clone or Fetch reads from; invalid if it has no step of that kind.
+InstanceKey donorOf(const Plan &plan, StepKind kind);
 
 /// What was learnt while a plan was carried out, for planning again.
 struct Lessons {

@@ -116,13 +116,13 @@ void ClusterKeeper::noteRestartedMembers(const FleetSnapshot &fleet) const
     }
 }
 
-/// A restart can remove a filter, and the GTIDs of such a replica are complete.
+/// A restart can remove a filter, a move can take a replica from its filtered source, and the GTIDs of such a replica are complete.
 void ClusterKeeper::tagFilteredReplicas(const FleetSnapshot &fleet) const
 {
     const QString tag = kSkippedTag.toString();
     for (const ClusterPtr &cluster : fleet.clusters) {
         for (const ServerPtr &server : cluster->servers) {
-            if (!server->observation.valid() || !hasOtherFiltersThanMaster(*cluster, *server)
+            if (!server->observation.valid() || !lacksFilteredData(*cluster, *server)
                 || server->marks.tags.contains(tag) || !m_parts.plans.areFree({server->key()}).ok())
                 continue;
             const Decision tagging = decision::putTag(m_parts.nodeHost, m_parts.clock.wall(), server->key(), tag,

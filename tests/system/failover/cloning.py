@@ -79,6 +79,20 @@ class FailoverDuringClone(Managed):
                   "the transaction counts as a long one")
         self.assertIn("the clone would wait for a prepared XA transaction", self.said(1, "rebuild", "-i", copy.address).stderr)
 
+    def test_a_copy_with_empty_tables_is_tagged(self):
+        self.sb.master.sql("CREATE TABLE test_baton.old (id INT) ENGINE = MyISAM; INSERT INTO test_baton.old VALUES (1)")
+        self.sb.caught_up("n2", "n1")
+        copy = self.broken_replica()
+        with concurrent.futures.ThreadPoolExecutor(1) as people:
+            argv = [self.baton.binary, "--api", self.baton.settings["ListenAddress"], "rebuild", copy.address, "--force", "--yes"]
+            asked = people.submit(subprocess.run, argv, capture_output=True, check=True)
+            self.wait(lambda: asked.done() or copy.state == "dead", 120, "it ends with its new data")
+            self.sb.fault("n3", "start")
+            asked.result()
+        self.assertEqual(copy.value("SELECT COUNT(*) FROM test_baton.old"), 0)
+        self.assertIn("baton-skipped=empty-tables", self.said(0, "tags", "-i", copy.address).stdout)
+        self.wait(lambda: f"{copy.address} lacks the rows of tables" in str(self.baton.get("v2/readiness")), 30, "Baton says why")
+
     def test_the_copy_does_not_replicate_before_baton_has_seen_it(self):
         copy = self.broken_replica()
         with concurrent.futures.ThreadPoolExecutor(1) as people:

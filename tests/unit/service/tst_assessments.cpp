@@ -547,6 +547,20 @@ private Q_SLOTS:
         QCOMPARE(site.service->becomes(u"b<c c*"_s), u"b<c c*");
     }
 
+    void aReplicaThatWasBelowAFilteredOneIsNotPromoted()
+    {
+        Site site(DurabilityPolicy::Unmanaged, u"a b c d"_s);
+        QCOMPARE(site.verdict(), u"ok");
+        QCOMPARE(site.service->make(u"relocate"_s, u"b"_s, u"d"_s), u"");
+        site.servers.with(u"d"_s, [](MemoryServer &d) { d.link.ignoredTable = u"shop.orders"_s; });
+        QCOMPARE(site.verdict(), u"ok");
+        site.start(DurabilityPolicy::Unmanaged);
+        QCOMPARE(site.service->make(u"relocate"_s, u"b"_s, u"a"_s), u"");
+        QCOMPARE(site.verdict(), u"warning, skipped b");
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.service->becomes(u"b<c c* d<c"_s), u"b<c c* d<c");
+    }
+
     void besideASplitBrainNobodyIsToldToReleaseCommits()
     {
         Site site(DurabilityPolicy::Lossless, u"a b"_s);
