@@ -103,6 +103,7 @@ QJsonObject toJson(const ClusterRecord &record)
             {u"changed"_s, microsecondsOf(record.changed)},
             {u"plan"_s, record.plan},
             {u"formerMasterEpoch"_s, record.formerMasterEpoch},
+            {u"donor"_s, record.donor.isValid() ? record.donor.toString() : QString()},
             {u"predecessor"_s, record.predecessor.isValid() ? record.predecessor.toString() : QString()},
             {u"adopted"_s, record.isAdopted},
             {u"hasTakenWrites"_s, record.hasTakenWrites},
@@ -122,6 +123,7 @@ ClusterRecord clusterRecordFrom(const QJsonObject &json)
                          .changed = timeIn(json[u"changed"]),
                          .plan = json[u"plan"].toString(),
                          .formerMasterEpoch = json[u"formerMasterEpoch"].toInteger(),
+                         .donor = keyIn(json[u"donor"].toString()),
                          .predecessor = keyIn(json[u"predecessor"].toString()),
                          .isAdopted = json[u"adopted"].toBool(),
                          .hasTakenWrites = json[u"hasTakenWrites"].toBool(),
@@ -146,7 +148,7 @@ ClusterRecord withMaster(ClusterRecord record, const InstanceKey &master, Wall n
     record.masterEpoch = ++record.epoch;
     record.changed = now;
     record.plan.clear();
-    record.predecessor = {};
+    record.donor = record.predecessor = {};
     record.isAdopted = false;
     record.hasTakenWrites = true;
     return record;
@@ -181,7 +183,7 @@ ClusterRecord withoutPromotion(ClusterRecord record, const InstanceKey &oldMaste
     record.masterEpoch = record.formerMasterEpoch;
     ++record.epoch;
     record.plan.clear();
-    record.predecessor = {};
+    record.donor = record.predecessor = {};
     return record;
 }
 

@@ -58,6 +58,7 @@ struct ClusterRecord {
     Wall changed{}; ///< when `master` was recorded in place of another. Older responses say nothing against that
     QString plan{}; ///< the uid of the plan that has promoted `master`, or is doing so
     qint64 formerMasterEpoch = 0; ///< for the rollback of that plan
+    InstanceKey donor{};          ///< from which that plan lets `master` fetch
     InstanceKey predecessor{};    ///< the old master of that plan, if the plan has failed and was not rolled back
     bool isAdopted = false;       ///< somebody has promoted `master` by SQL, and has not told Baton
     bool hasTakenWrites = false;  ///< false while `master` may only be the highest server that Baton has found so far

@@ -135,10 +135,13 @@ private:
         const bool hasDonor = donor && donor->key() != former && donor->observation.valid() && donor->instance.readOnly;
         const Replication &link = (hasDonor ? donor->instance : server.instance).replication;
         const ServerPtr source = m_byKey.value(link.master);
-        if (m_record.plan.isEmpty() || !source || source->key() != former)
+        if (m_record.plan.isEmpty() || !source || !former.isValid())
             return false;
         if (!source->observation.valid()) // a restart starts its threads again
-            return lastStartOf(server) > m_record.changed && link.ioThread != ThreadState::Running;
+            return (source->key() == former || source->key() == m_record.donor)
+                && lastStartOf(server) > m_record.changed && link.ioThread != ThreadState::Running;
+        if (source->key() != former)
+            return false;
         if (source->instance.readOnly)
             return !hasMoreOfHistory(*source, m_master, true);
         return takesWrites(server) && lastStartOf(server) < m_record.changed && lastStartOf(*source) > m_record.changed;

@@ -45,9 +45,12 @@ Status DurabilityRecords::storeMasterChange(const QString &uid, const Plan &plan
     const auto changeCluster = [&]() -> ClusterChanges {
         BATON_TRY(stored, plans.clusterRecord(plan.clusterId));
         const std::optional<ClusterRecord> &record = stored.record;
-        if (record && (record->plan == uid || record->master == plan.oldMaster))
-            return QList{
-                ClusterChange{stored, withPromotion(*record, uid, plan.successor, plan.isSwitch(), clock.wall())}};
+        if (record && (record->plan == uid || record->master == plan.oldMaster)) {
+            ClusterRecord promoted = withPromotion(*record, uid, plan.successor, plan.isSwitch(), clock.wall());
+            if (const InstanceKey donor = donorOf(plan, StepKind::Fetch); donor.isValid())
+                promoted.donor = donor;
+            return QList{ClusterChange{stored, promoted}};
+        }
         if (record && plan.epoch < record->masterEpoch)
             return Error{ErrorCode::Refused, u"%1 has become the master meanwhile"_s.arg(record->master.toString())};
         return QList<ClusterChange>(); // the plan replaces a co-master, or a master that has a source

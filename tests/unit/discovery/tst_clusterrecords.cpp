@@ -248,6 +248,24 @@ private Q_SLOTS:
         QVERIFY(f.current("b").mayHavePassedTo(F::key("c")));
     }
 
+    void aCandidateThatRestartsBelowItsDeadDonorStaysTheMaster()
+    {
+        const auto stateWith = [](const char *donor, ThreadState ioThread) {
+            F f;
+            f.fail("a");
+            f.probe("b", {F::below("c")});
+            ClusterRecord record = withPromotion(f.record("a"), u"plan"_s, F::key("b"), false, f.wall());
+            record.donor = F::key(donor);
+            f.store(clusterRecordFrom(toJson(record)));
+            f.fail("c");
+            f.restart("b", {[ioThread](Instance &one) { one.replication.ioThread = ioThread; }});
+            return f.current("b").state;
+        };
+        QCOMPARE(stateWith("c", ThreadState::Other), MasterState::Recorded);
+        QCOMPARE(stateWith("c", ThreadState::Running), MasterState::InDoubt);
+        QCOMPARE(stateWith("d", ThreadState::Other), MasterState::InDoubt);
+    }
+
     void aCandidateThatWasAttachedJustBeforeStaysTheMaster()
     {
         F f;
