@@ -154,9 +154,21 @@ private:
             && baton::isInUnprovenRing(*m_master, m_byKey.value(key));
     }
 
+    /// Whether the recorded master is only a name in an old CHANGE MASTER of this server, which nobody has promoted.
+    bool hasOnlyNamedMaster(const Server &server) const
+    {
+        const ClusterMember member = m_record.members.value(server.key());
+        const Replication &link = server.instance.replication;
+        const bool wasItsReplica = member.source.isValid() && !member.wasWritable;
+        return !m_master->everSeen && !wasItsReplica && link.masterGiven.isValid() && link.master.host.isEmpty();
+    }
+
     /// Co-masters and groups choose their writer themselves. And the source of a master that goes on writing only feeds it.
     ServerPtr presentMaster() const
     {
+        const auto isTop = [this](const ServerPtr &one) { return hasOnlyNamedMaster(*one); };
+        if (!m_record.hasTakenWrites && std::ranges::count_if(m_servers, isTop) == 1)
+            return *std::ranges::find_if(m_servers, isTop);
         const QList<ServerPtr> sources = above(*m_master);
         if ((m_master->isCoMaster && !isInUnprovenRing()) || m_master->instance.belongsToGroup()) {
             Cluster tree;

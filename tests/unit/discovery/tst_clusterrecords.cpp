@@ -234,6 +234,29 @@ private Q_SLOTS:
         QCOMPARE(refusal(), QString());
     }
 
+    void aMasterDoesNotReplaceTheSourceOfItsOldChangeMaster()
+    {
+        const InstanceKey source = F::key("gone");
+        for (const auto &[member, isPromoted] :
+             {std::pair(ClusterMember{.source = source, .wasWritable = true}, false), std::pair(ClusterMember{}, false),
+              std::pair(ClusterMember{.source = source}, true)}) {
+            F f;
+            Server gone;
+            gone.instance.key = source;
+            gone.observation.contact = Contact::Unreachable;
+            gone.observation.failingSince = at(1s);
+            f.state.put(gone);
+            ClusterRecord record = withMaster(f.record("a"), gone.key(), f.wall());
+            record.hasTakenWrites = false;
+            record.members[F::key("a")] = member;
+            f.store(record);
+            f.probe("a", {[](Instance &one) { one.replication.masterGiven = F::key("gone"); }});
+            QCOMPARE(f.current().state, isPromoted ? MasterState::Changed : MasterState::Recorded);
+            f.fail("a");
+            QCOMPARE(checkIsMaster(f.tree("a"), *f.find("a")).ok(), !isPromoted);
+        }
+    }
+
     void aCandidateThatRestartsBelowItsDonorStaysTheMaster()
     {
         F f;
