@@ -25,6 +25,8 @@ Status PlanRunner::recordPromotion()
                      u"somebody has changed the source of %1 meanwhile"_s.arg(plan.successor.toString())};
     if (!replacesMaster(plan) || !plan.masterChange.isEmpty() || plan.clusterId.isEmpty())
         return Done{};
+    // If the backend is down already, nothing is sent to it, so the rollback need not wait for it.
+    BATON_CHECK(m_records.plans.clusterRecord(plan.clusterId));
     m_mayHaveRecordedPromotion = true;
     return durability().storeMasterChange(m_uid, plan);
 }

@@ -140,6 +140,16 @@ private Q_SLOTS:
         }
     }
 
+    void aPromotionThatCannotBeRecordedIsRolledBackWithoutTheBackend()
+    {
+        Failover f;
+        const Execution end = f.execute(PointTo, StepState::Done, [&] {
+            VERIFY_OK(f.hand.store.db().write(u"alter table kv_store rename to away"_s));
+        });
+        QVERIFY2(end.undone, qPrintable(end.errors.join(u'\n')));
+        QCOMPARE(f.servers.state(u"c"_s).link.source, key("a"));
+    }
+
     /// The candidate is recorded already, and replicates from its donor c, which then looks like the master.
     void aDonorEndsTheRollbackOnlyIfSomebodyMayHavePromotedIt()
     {
