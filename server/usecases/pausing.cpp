@@ -32,7 +32,7 @@ QJsonArray pausesJson(const FleetSnapshot &fleet)
 {
     QMultiMap<QString, QJsonObject> byAlias;
     for (const ClusterPtr &cluster : fleet.clusters) {
-        if (const auto pause = cluster->failoverPause())
+        if (const auto pause = cluster->failoverPause(); pause && hasRecordedMaster(*cluster))
             byAlias.insert(cluster->alias, pauseJson(*cluster, pause));
     }
     QJsonArray list;
