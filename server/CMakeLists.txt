@@ -11,5 +11,5 @@ baton_add_library(baton_service
   LINK baton_agents baton_background baton_api baton_config)
 
 add_executable(baton main.cpp)
-target_link_libraries(baton PRIVATE baton_flags baton_cli baton_client baton_service)
+target_link_libraries(baton PRIVATE baton_flags baton_cli baton_client baton_service PkgConfig::OPENSSL)
 target_compile_definitions(baton PRIVATE BATON_VERSION="${PROJECT_VERSION}")

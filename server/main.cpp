@@ -18,6 +18,7 @@
 #include <QTextStream>
 #include <cerrno>
 #include <cstdio>
+#include <openssl/crypto.h>
 
 static int serve(const baton::Settings &settings, const baton::Arguments &arguments)
 {
@@ -51,6 +52,8 @@ static int runCommandOfClient(const baton::ClientWords &command, QTextStream &ou
 
 int main(int argc, char **argv)
 {
+    // Qt's HTTP thread can still be ending when the process exits, and OpenSSL must not be shut down under it.
+    OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
     const QCoreApplication app(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("baton"));
     QCoreApplication::setApplicationVersion(QStringLiteral(BATON_VERSION));

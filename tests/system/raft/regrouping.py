@@ -393,8 +393,9 @@ class Certified(Trio):
                        HTTPAuthFile=str(self.files / "logins"), AuditLogFile=str(self.files / "audit"))
 
         def run(node: Baton, *words: str, **variables: str) -> subprocess.CompletedProcess:
+            kept = {name: value for name, value in os.environ.items() if name.endswith("SAN_OPTIONS") or name == "PATH"}
             return subprocess.run([node.binary, *words], capture_output=True, text=True, timeout=60, check=False,
-                                  env={"ORCHESTRATOR_SSL_CA_FILE": str(self.files / "ca.pem"), "LANG": "C.UTF-8"} | variables)
+                                  env=kept | {"ORCHESTRATOR_SSL_CA_FILE": str(self.files / "ca.pem"), "LANG": "C.UTF-8"} | variables)
 
         def as_login(node: Baton, login: str, *words: str) -> subprocess.CompletedProcess:
             return run(node, *words, "--api", f"https://{node.settings['ListenAddress']}", "-b", login)
@@ -402,7 +403,8 @@ class Certified(Trio):
             order = ("tag", "db1:3306", "-t", f"t{number}")
             self.group.wait(lambda node=node, order=order: as_login(node, "anna:hers", *order).returncode == 0, 60, "no tag is taken")
             self.assertIn("Unauthorized", as_login(node, "readonly:its", *order).stderr)
-            self.assertEqual(run(node, "untag", *order[1:], "--config", str(node.config), SUDO_USER="bob").returncode, 0)
+            untagged = run(node, "untag", *order[1:], "--config", str(node.config), SUDO_USER="bob")
+            self.assertEqual(untagged.returncode, 0, untagged.stderr)
         for pattern in ("put-instance-tag.*by: anna", "delete-instance-tag.*by: bob via sudo as dba"):
             self.group.wait(lambda pattern=pattern: len(re.findall(pattern, (self.files / "audit").read_text())) >= 3, 30,
                             f"the audit lacks {pattern}")
