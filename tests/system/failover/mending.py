@@ -83,7 +83,7 @@ class WentBack(Failover):
         successor.sql("SET GLOBAL read_only = 1")
         self.sb.master.sql("SET GLOBAL read_only = 0")
         found = self.wait_finding(successor.name, lambda one: one["evidence"]["gate"]["gate"] == "no-candidate", "the other one is named")
-        self.assertIn(f"{self.sb.master.address} accepts writes, which was the master before", found["evidence"]["gate"]["why"])
+        self.assertIn(f"read-only first: `baton set-read-only {self.sb.master.address}`", found["evidence"]["gate"]["why"])
         self.assertFalse(servers.writeable(successor))
 
 

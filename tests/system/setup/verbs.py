@@ -303,7 +303,7 @@ class FollowingAdvice(WithVerbs):
         self.sb.master.sql("SET GLOBAL read_only = 0")
         self.await_output("(?s)^FAILED.*not protected: the old master", "status", "shop")
         plan = self.baton.get(f"set-writeable/{master['Hostname']}/{master['Port']}?plan=1")["Details"]
-        self.assertIn("two masters", str(plan["warnings"]))
+        self.assertIn("split brain", str(plan["warnings"]))
         self.follow_advice("is still writable")
         self.follow_advice("does not replicate yet")
         self.await_ok()

@@ -83,9 +83,8 @@ class Metadata(Scenario):
         one = self.baton.instance("n2")
         self.assertEqual((one["Region"], one["SemiSyncPriority"]), ("127", 300))
         self.assertEqual(one["InstanceAlias"], f"server-{self.sb.node('n2').sql('SELECT @@server_id AS id')[0]['id']}")
-        info = self.wait(lambda: next((one for one in self.baton.get("clusters-info") if one["ClusterAlias"] == "shop"), None),
-                         15, "the cluster has its alias")
-        self.assertEqual(info["ClusterDomain"], "shop.example")
+        self.wait(lambda: ("shop", "shop.example") in [(one["ClusterAlias"], one["ClusterDomain"]) for one in self.baton.get("clusters-info")],
+                  15, "the cluster has its alias and its domain")
         self.wait_printed(f"{self.sb.master.address}\n", "which-cluster-master", "-alias", "shop")
         self.assertEqual(self.command("which-cluster-master", "-alias", "shop"), f"{self.sb.master.address}\n")
         rules = {rule for rule, in self.store("SELECT promotion_rule FROM candidate_database_instance")}
