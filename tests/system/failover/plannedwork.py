@@ -91,7 +91,8 @@ class AtWork(policies.Managed):
         self.request("detach-replica", "n3")
         argv = [self.baton.binary, "--api", self.baton.settings["ListenAddress"], "-c", "rebuild", "-i", self.baton.address("n3")]
         preview = subprocess.run([*argv, "-dry-run"], capture_output=True, text=True, check=False)
-        self.assertEqual(preview.returncode, 0, preview.stderr)
+        if preview.returncode:  # the master may have died
+            raise BatonError(preview.stderr)
         subprocess.run([*argv, "-confirm", preview.stdout.partition("-confirm ")[2].split()[0]], capture_output=True, check=True)
 
     def rolling_restart(self) -> None:
