@@ -211,13 +211,14 @@ const NodeFacts &healthyLeader()
 
 FleetFacts fleetFactsOf(const FleetPtr &fleet, const Policy &policy, Mono now)
 {
-    const auto findings = [&policy, now](const Cluster &cluster) {
+    const auto kept = std::make_shared<const Policy>(policy);
+    const auto findings = [kept, now](const Cluster &cluster) {
         QList<FindingView> views;
-        for (const Finding &finding : analyze(cluster, {policy, {}}, now))
-            views.append({finding, admit(finding, {}, policy, now)});
+        for (const Finding &finding : analyze(cluster, {*kept, {}}, now))
+            views.append({finding, admit(finding, {}, *kept, now)});
         return views;
     };
-    FleetFacts all{fleet, healthyLeader(), std::make_shared<const Policy>(policy), findings};
+    FleetFacts all{fleet, healthyLeader(), kept, findings};
     for (const ClusterPtr &cluster : fleet->clusters) {
         if (const std::optional<Readiness> readiness = readinessOf(*cluster, {}, policy, now))
             all.readiness.insert(cluster->name, *readiness);
