@@ -164,6 +164,8 @@ Status SqliteConnection::open()
     for (const auto *pragma : {u"pragma journal_mode = WAL", u"pragma synchronous = NORMAL",
                                u"pragma temp_store = MEMORY", u"pragma cache_size = -8192"})
         BATON_CHECK(executePatiently(QString::fromUtf16(pragma)));
+    // Only a read opens the -wal file. Until then, another connection deletes it when it closes.
+    BATON_CHECK(executePatiently(QStringLiteral("pragma schema_version")));
     return checkFiles();
 }
 
