@@ -30,7 +30,7 @@ packages_image="buildah"
 packages_yaml="python3-yaml"
 packages_docker="docker.io containerd runc iptables"
 packages_kubernetes="containerd runc iptables conntrack containernetworking-plugins"
-packages_clang="clang-22 libclang-rt-22-dev lld-22"
+packages_clang="clang-22 libclang-rt-22-dev lld-22 llvm-22" # llvm-symbolizer: reports and suppressions name functions
 
 why_of() {
   case $1 in

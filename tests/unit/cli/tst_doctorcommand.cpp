@@ -6,6 +6,7 @@
 #include "tests/support/handclock.h"
 #include "tests/support/memoryfleet.h"
 #include "tests/support/testmain.h"
+#include "tests/support/virtualtime.h"
 
 #include <QScopeGuard>
 #include <QTemporaryDir>
@@ -102,6 +103,9 @@ private Q_SLOTS:
 
     void asksTheServiceForTheServersOfACluster()
     {
+#ifdef BATON_FINDS_RACES
+        QSKIP("ThreadSanitizer does not see how Qt synchronises with its HTTP thread");
+#endif
         Practice p;
         p.fleet.add(u"other"_s);
         AnsweringService service;
