@@ -47,7 +47,7 @@ class BackendDies(PausedInHook, Pair):
             request.start()
             with self.during_hook():
                 self.keeper.fault("kill9")
-            self.wait(lambda: "Stopping before the point of no return" in self.baton.log_text(), LIMIT, "the plan does not reach the promotion")
+            self.wait(lambda: "Stopping before the point of no return" in self.baton.log_text(), LIMIT, "the plan does not stop")
             self.assertFalse(servers.writeable(self.sb.node("n2")))
             self.keeper.fault("start")
             request.join(LIMIT)

@@ -15,8 +15,8 @@ baton_add_test(unit/service
     tst_largefleet.cpp tst_splitbrainalerts.cpp tst_watchinmemory.cpp tst_policiesinmemory.cpp tst_policiesandfaults.cpp
     tst_repairsinmemory.cpp tst_waitingcommits.cpp tst_assessments.cpp
     tst_drains.cpp tst_roundtrips.cpp tst_drainedfleet.cpp tst_rebuildsandfailovers.cpp tst_laterequests.cpp
-    tst_members.cpp tst_pages.cpp
+    tst_members.cpp tst_pages.cpp tst_filteredreplicas.cpp
   ALONE tst_assessments.cpp tst_drains.cpp tst_roundtrips.cpp tst_drainedfleet.cpp tst_rebuildsandfailovers.cpp
-    tst_laterequests.cpp tst_lostwrites.cpp tst_members.cpp tst_pages.cpp
+    tst_laterequests.cpp tst_lostwrites.cpp tst_members.cpp tst_pages.cpp tst_filteredreplicas.cpp
   OPTIMISED PARTS 6
   LINK baton_memoryservice)
