@@ -38,7 +38,7 @@ void tagAsIncomplete(Plan &plan)
 {
     for (Stage &stage : plan.stages) {
         for (Step &step : stage.steps) {
-            if (step.text != kSkippedTag)
+            if (step.text.section(u'=', 0, 0) != kSkippedTag)
                 continue;
             step.kind = StepKind::PutTag;
             step.text = u"%1=%2"_s.arg(kSkippedTag, kEmptyTables);

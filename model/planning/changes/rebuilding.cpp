@@ -9,6 +9,7 @@
 #include "model/gtid/transactions.h"
 #include "model/membership/relatives.h"
 #include "model/planning/changes/rejoining.h"
+#include "model/planning/changes/skippedtags.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/singlemaster.h"
@@ -280,7 +281,7 @@ void copySkippedTag(const Change &change, const Server &donor)
     change.writer.stages()
         .step(inherits ? StepKind::PutTag : StepKind::DeleteTag, change.server->key(),
               inherits ? skippedText(donor) : Phrase(u"It can take over again."), OnFailure::Abort)
-        .text = kSkippedTag.toString();
+        .text = inherits ? QStringLiteral("%1=%2").arg(kSkippedTag, inheritedTagValue(donor)) : kSkippedTag.toString();
 }
 
 } // namespace

@@ -32,6 +32,12 @@ inline QList<InstanceKey> withServersBelow(const FleetSnapshot &fleet, const Ser
     return keys;
 }
 
+/// For a server that gets its data from `source`.
+inline QString inheritedTagValue(const Server &source)
+{
+    return isPartlyRebuilt(source) ? QString() : source.marks.tags.value(kSkippedTag.toString());
+}
+
 inline void putSkippedTag(PlanWriter &stages, const InstanceKey &key, const QString &value)
 {
     stages
@@ -62,8 +68,7 @@ inline void inheritSkippedTag(ChangeWriter &writer, const QList<ServerPtr> &move
         for (const InstanceKey &key : withServersBelow(fleet, *server)) {
             if (hasSkipped(*fleet.find(key)))
                 continue;
-            putSkippedTag(writer.stages(), key,
-                          isPartlyRebuilt(source) ? QString() : source.marks.tags.value(kSkippedTag.toString()));
+            putSkippedTag(writer.stages(), key, inheritedTagValue(source));
             writer.plan().warn(u"gets-skipped-tag", QStringLiteral("%1 gets the tag baton-skipped, because %2"),
                                {key.toString(), skippedText(source)});
         }

@@ -155,6 +155,21 @@ private Q_SLOTS:
                 u"its rebuild has not finished. Repeat it: `baton rebuild m:3306`"_s);
     }
 
+    void aCopyGetsTheTagOfItsDonorWithItsValue()
+    {
+        const Untidy tagged = with(b, [](Server &s) { s.marks.tags.insert(u"baton-skipped"_s, u"empty-tables"_s); });
+        const Result<Plan> plan = planned(none, tagged, b);
+        QVERIFY(plan.ok());
+        QStringList tags;
+        for (const Stage &stage : plan->stages) {
+            for (const Step &step : stage.steps) {
+                if (step.kind == StepKind::PutTag)
+                    tags << step.text;
+            }
+        }
+        QCOMPARE(tags, QStringList{u"baton-skipped=empty-tables"_s});
+    }
+
     void noCloneBeginsFromADonorWhoseCommitsWaitForIt()
     {
         const auto waits = [](std::optional<DurabilityPolicy> policy, int clients) {
