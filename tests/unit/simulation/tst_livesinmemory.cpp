@@ -44,8 +44,10 @@ private Q_SLOTS:
         QTest::addColumn<QStringList>("cells");
         QFile table(u"tests/data/simulation/found.tsv"_s);
         QVERIFY(table.open(QIODevice::ReadOnly));
+        constexpr int kEvery = kIsSanitized ? 8 : 1; // a life takes about 25 seconds under a sanitizer
+        int row = 0;
         for (const QString &line : QString::fromUtf8(table.readAll()).split(u'\n', Qt::SkipEmptyParts)) {
-            if (!line.startsWith(u'#'))
+            if (!line.startsWith(u'#') && row++ % kEvery == 0)
                 QTest::newRow(qPrintable(line.section(u'\t', 0, 0))) << line.split(u'\t');
         }
     }
