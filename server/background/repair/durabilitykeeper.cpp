@@ -158,6 +158,7 @@ void DurabilityKeeper::tick(const Admit &admit)
         return;
     const auto policy = m_policy.get();
     const FleetPtr fleet = m_parts.watch.fleet();
+    startRedeployedReplicas(*fleet);
     const bool isConfigured = std::ranges::any_of(
         policy->durability.byFilter, [](DurabilityPolicy one) { return one != DurabilityPolicy::Unmanaged; });
     for (const ClusterPtr &cluster : fleet->clusters) {

@@ -51,6 +51,12 @@ private:
         Mono needsRoomUntil = kNever; ///< see needsConnection()
         Mono forgottenUntil = kNever; ///< no policy begins before an operator's `forget` has taken effect
     };
+    /// Of a replica whose IO thread this node has stopped, because its source was replaced.
+    struct StoppedLink {
+        InstanceKey source;
+        InstanceKey successor;
+        QString cluster; ///< the id of its record
+    };
     struct Round;
 
     History historyOf(const InstanceKey &master);
@@ -74,14 +80,17 @@ private:
     void releaseLockedReplicas(const Cluster &cluster, const Server &master);
     Status onIdleReplica(const InstanceKey &replica, const InstanceKey &master,
                          const std::function<Status(ServerJob &)> &work);
-    Status stopAcknowledging(const InstanceKey &replica, const InstanceKey &master);
+    Status stopAcknowledging(const InstanceKey &replica, const InstanceKey &master, const QString &cluster);
+    void startRedeployedReplicas(const FleetSnapshot &fleet);
+    Status startReceiving(const InstanceKey &replica, const InstanceKey &master);
 
     const Parts m_parts;
     Published<JobSettings> m_settings;
     Published<Policy> m_policy;
     std::atomic<bool> m_isStopping = false;
-    std::mutex m_mutex; ///< guards m_histories
+    std::mutex m_mutex; ///< guards m_histories and m_stopped
     QHash<InstanceKey, History> m_histories;
+    QHash<InstanceKey, StoppedLink> m_stopped;
     Attempts m_attempts; ///< last: they use everything above
 };
 

@@ -7,8 +7,10 @@
 #include "server/background/repair/durabilitykeeper.h"
 #include "server/background/repair/durabilityservers.h"
 #include "server/core/log.h"
+#include "server/mysql/dialect.h"
 #include "server/steps/replication/stopping.h"
 #include "server/steps/replication/tending.h"
+#include "server/steps/replication/waitingsteps.h"
 
 namespace baton {
 
@@ -25,8 +27,9 @@ void DurabilityKeeper::watchReplicasOfReplaced(const Cluster &cluster, const Ser
         if (!replica->observation.valid()) {
             m_parts.watch.probeSoon({key});
         } else if (replica->instance.replication.ioThread != ThreadState::Stopped) {
-            m_attempts.begin(key, [this, key, source = master.key()]() -> Attempts::End {
-                const Status done = stopAcknowledging(key, source);
+            const QString id = cluster.record ? cluster.record->id : QString();
+            m_attempts.begin(key, [this, key, source = master.key(), id]() -> Attempts::End {
+                const Status done = stopAcknowledging(key, source, id);
                 return {500ms,
                         done.ok() ? QString()
                                   : u"Cannot stop %1 from acknowledging for the replaced master %2: %3"_s.arg(
@@ -36,19 +39,61 @@ void DurabilityKeeper::watchReplicasOfReplaced(const Cluster &cluster, const Ser
     }
 }
 
-Status DurabilityKeeper::stopAcknowledging(const InstanceKey &replica, const InstanceKey &master)
+Status DurabilityKeeper::stopAcknowledging(const InstanceKey &replica, const InstanceKey &master,
+                                           const QString &cluster)
 {
     BATON_TRY(stored, m_parts.plans.recordOf(master));
     if (!stored.record.durability || !stored.record.durability->successor.isValid())
         return Done{};
-    return onIdleReplica(replica, master, [replica, master](ServerJob &job) -> Status {
+    const StoppedLink link{master, stored.record.durability->successor, cluster};
+    return onIdleReplica(replica, master, [this, replica, master, link](ServerJob &job) -> Status {
         const ThreadState ioThread = job.instance.replication.ioThread;
         BATON_CHECK(stopReceiver(job).status);
+        if (ioThread != ThreadState::Stopped && !link.cluster.isEmpty()) {
+            const std::lock_guard lock(m_mutex);
+            m_stopped.insert(replica, link);
+        }
         if (ioThread != ThreadState::Running)
             return Done{};
         logError(
             u"%1 was acknowledging for the replaced master %2, so its IO thread is stopped. Commits that %2 has completed meanwhile are not on the new master."_s
                 .arg(replica.toString(), master.toString()));
+        return Done{};
+    });
+}
+
+/// In a cluster that is deployed again, the master may look like a replaced one until that one's successor responds too.
+void DurabilityKeeper::startRedeployedReplicas(const FleetSnapshot &fleet)
+{
+    std::unique_lock guard(m_mutex);
+    const QHash<InstanceKey, StoppedLink> stopped = m_stopped;
+    guard.unlock();
+    for (const auto &[key, link] : stopped.asKeyValueRange()) {
+        const ClusterPtr cluster = fleet.clusterOf(link.source);
+        if (cluster && (!cluster->record || cluster->record->id == link.cluster))
+            continue;
+        // A cluster that was forgotten gets a new record too, but the successor is then a master of its own.
+        const bool isRedeployed = cluster && cluster->record->master == link.source && cluster->find(link.successor);
+        m_attempts.begin(key, [this, key, source = link.source, isRedeployed]() -> Attempts::End {
+            if (const Status done = isRedeployed ? startReceiving(key, source) : Done{}; !done.ok())
+                return {1s, u"Cannot start the IO thread of %1 again: %2"_s.arg(key.toString(), done.error().message)};
+            const std::lock_guard lock(m_mutex);
+            m_stopped.remove(key);
+            return {};
+        });
+    }
+}
+
+/// Leaves the replica alone if somebody has stopped its SQL thread too.
+Status DurabilityKeeper::startReceiving(const InstanceKey &replica, const InstanceKey &master)
+{
+    return onIdleReplica(replica, master, [replica, master](ServerJob &job) -> Status {
+        const Replication &link = job.instance.replication;
+        if (link.ioThread != ThreadState::Stopped || link.sqlThread == ThreadState::Stopped)
+            return Done{};
+        BATON_CHECK(job.link.execute(wordsFor(job.instance).startReceiver()));
+        logWarning(u"%2 is the master of a new cluster, so the IO thread of %1 is started again."_s.arg(
+            replica.toString(), master.toString()));
         return Done{};
     });
 }

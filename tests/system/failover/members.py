@@ -195,9 +195,6 @@ class OtherData(WithDba):
             servers.below_again(node, first)
         self.baton.resume()
         self.wait(lambda: self.cluster_record().get("id", former) != former, LIMIT, "the cluster keeps its record")
-        # If the recorded master responds last, n1 looks like the old one until then, and no replica may acknowledge for that.
-        for address in re.findall(r"(\S+) was acknowledging for the replaced master", self.baton.log_text()):
-            self.command("start-replica", "-i", address)
         self.await_set("n1", "n2", "n3")
         self.await_ok()
         self.assertTrue(servers.writeable(first))

@@ -42,7 +42,9 @@ baton_add_test(unit/background
     tst_durabilitykeeper.cpp
     tst_publishedroutes.cpp
     tst_readerkeeper.cpp
+    tst_redeployedreplicas.cpp
     tst_storedrepairs.cpp
   ALONE tst_factrecording.cpp tst_drainbook.cpp tst_drainrunner.cpp tst_durabilitykeeper.cpp tst_publishedroutes.cpp
-    tst_clusterkeeper.cpp tst_readerkeeper.cpp tst_storedrepairs.cpp ${PROJECT_SOURCE_DIR}/tests/support/memorywatch.cpp
+    tst_clusterkeeper.cpp tst_readerkeeper.cpp tst_redeployedreplicas.cpp tst_storedrepairs.cpp
+    ${PROJECT_SOURCE_DIR}/tests/support/memorywatch.cpp
   LINK baton_service baton_memoryfleet)
