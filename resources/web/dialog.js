@@ -61,7 +61,8 @@ export class Dialog {
     element.setAttribute('aria-label', change.operation.title);
     patch(element, [changeView(change, this.user, this.mayAct, this.states)]);
     this.shown.drawn = view;
-    // Not a button: a key that is still held must confirm nothing.
-    if (view !== drawn) (element.querySelector('input') ?? element.querySelector('h2'))?.focus({ preventScroll: true });
+    // Not a button: a key that is still held must confirm nothing. A field can appear later, when the change becomes risky.
+    const title = element.querySelector('h2');
+    if (view !== drawn || document.activeElement === title) (element.querySelector('input') ?? title)?.focus({ preventScroll: true });
   }
 }
