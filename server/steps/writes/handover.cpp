@@ -31,7 +31,10 @@ static bool writeTablesOut(ServerJob &job)
     if (!job.instance.version.isMariaDb())
         return false;
     const QString patience = QStringLiteral("SET SESSION lock_wait_timeout = ");
-    const Status written = job.link.execute(patience + QStringLiteral("1; BACKUP STAGE START; BACKUP STAGE FLUSH"));
+    // 10.11 waits for LOCK TABLES in the first stage, and 10.5 only in BLOCK_DDL.
+    const QString last = job.instance.version.isAtLeast(10, 11) ? QStringLiteral("FLUSH") : QStringLiteral("BLOCK_DDL");
+    const Status written =
+        job.link.execute(patience + QStringLiteral("1; BACKUP STAGE START; BACKUP STAGE %1").arg(last));
     (void)job.link.execute(QStringLiteral("BACKUP STAGE END"));
     (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
     return !written.ok() && written.error().native == kLockWaitTimeout;
