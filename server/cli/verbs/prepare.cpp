@@ -13,6 +13,7 @@
 #include "server/cli/verbs/remedyrunner.h"
 
 #include <QJsonArray>
+#include <algorithm>
 
 namespace baton::verbs {
 
@@ -74,7 +75,12 @@ bool switchesGtidOn(const Cure &cure)
 /// A server that is left out of the change to GTID could not replicate afterwards.
 Result<ExaminedCluster> examineWhole(const Call &call, const Settings &admin, const QList<InstanceKey> &servers)
 {
-    const QList<ExaminedCluster> found = examineClusters(admin, servers, call.ports);
+    QList<ExaminedCluster> found = examineClusters(admin, servers, call.ports);
+    // The service restarts the IO thread of a replica that begins to acknowledge, as one does after its restart.
+    if (found.size() == 1 && std::ranges::contains(found.first().checks, u"replication-stopped"_s, &Check::rule)) {
+        call.ports.sleep(500ms, {});
+        found = examineClusters(admin, servers, call.ports);
+    }
     for (const InstanceKey &server : servers) {
         if (const Status login = call.ports.connect(admin, server)->open(); !login)
             return init::withRemedy(

@@ -154,7 +154,8 @@ class Advised(WithJobs, NewUser):
         keys = json.loads(self.baton.config.read_bytes())
         self.assertEqual({key: keys.pop(key, None) for key in needed}, needed)
         self.baton.config.write_text(json.dumps(keys), encoding="utf-8")
-        self.assertEqual(len(self.prepare("--yes")["keys"]), len(needed), "prepared servers need these keys too")
+        result = self.prepare("--yes")
+        self.assertEqual(len(result.get("keys", ())), len(needed), f"prepared servers need these keys too: {result}")
         self.assertEqual(self.prepare(), {"exitCode": 0, "keys": [], "grants": [], "steps": [], "left": []})
         self.assertEqual(len({my_cnf(node).read_text(encoding="utf-8") for node in self.sb.nodes}), 1)
 

@@ -125,6 +125,17 @@ private Q_SLOTS:
         });
     }
 
+    void goesOnIfAnIoThreadIsOnlyBeingRestarted()
+    {
+        Site site;
+        site.fleet.with(u"c"_s, [](MemoryServer &server) { server.stopReplication(true, false); });
+        site.before[u"sleep"_s] = [&site] {
+            site.fleet.with(u"c"_s, [](MemoryServer &server) { server.startReplication(true, false); });
+        };
+        QVERIFY2(site.run() == kExitDone, qPrintable(site.err));
+        QCOMPARE(site.out, kPrepared);
+    }
+
     void refusesIfTheServersChangeWhileItAsks()
     {
         const auto meanwhile = [](const std::function<void(Site &)> &change) {
