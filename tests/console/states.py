@@ -179,8 +179,9 @@ class Hosts(Photographed):
         self.confirm()
         self.assertEqual(self.drains(), [])
 
+        self.baton.stop()
+        self.console.wait(lambda seen: seen["session"] == window.STALE, 30, "the service is down")
         self.keep_drains_running()
-        self.console.wait(lambda seen: seen["session"] == window.STALE, 30, "the service was down")
         self.see("headline", "The cluster is healthy.")
         self.press("band:west", "bandMenu:drain")
         self.start_change()

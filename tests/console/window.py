@@ -344,8 +344,9 @@ class Window(OnScreen):
         console.wait(lambda seen: not resting(seen), 20, "no server is drawn in downtime")
         self.assertEqual([mark[0] for mark in marks()], [False] * 3)
 
-        self.baton.restart(ReadOnly=True)
-        console.wait(lambda seen: seen["session"] == STALE, 20, "the service was away")
+        self.baton.stop()
+        console.wait(lambda seen: seen["session"] == STALE, 20, "the service is down")
+        self.baton.start(ReadOnly=True)
         console.wait(lambda seen: seen["session"] == LIVE and self.states(seen) == [OK] * self.nodes, 40, "the service is back")
         self.appears("readOnlyChip")
         console.shot("read-only")
