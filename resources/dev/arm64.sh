@@ -38,7 +38,7 @@ cmake --build build/arm64 -j "$(nproc)" --target baton "${modules[@]/#/tst_unit_
 [ "${1:-}" != --only-build ] || exit 0
 
 # The summary of ./dev test takes the skipped tests from the verbose output.
-QTEST_FUNCTION_TIMEOUT=1200000 QT_QPA_PLATFORM=offscreen ctest --test-dir build/arm64 --verbose -j "$(nproc)" \
+QT_QPA_PLATFORM=offscreen ctest --test-dir build/arm64 --verbose -j "$(nproc)" \
   -R "^unit/($(IFS='|' && echo "${modules[*]}"))(/|\$)"
 
 printf '#!/bin/sh\nexec qemu-aarch64 %s "$@"\n' "$root/build/arm64/bin/baton" >build/arm64/baton

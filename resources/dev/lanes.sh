@@ -216,8 +216,7 @@ lane_contract() {
 lane_compat() { ctest_lane dev compat; }
 lane_compat_mariadb() { compat_on mariadb; }
 lane_compat_mysql97() { compat_on mysql97; }
-# The longest tests of the whole service need more than Qt Test's five minutes under the sanitizer.
-lane_unit_asan() { QTEST_FUNCTION_TIMEOUT=1800000 ctest_lane asan 'unit|contract'; }
+lane_unit_asan() { ctest_lane asan 'unit|contract'; }
 # Rooms whose tests start no thread (model, decisions, config, mysql, client, app) have nothing to race. The whole service on servers
 # in memory (service) takes minutes there, and what Qt's own libraries do with shared texts looks like races.
 readonly rooms_with_threads=(api background cli core discovery ha plans publishing recovery steps store usecases wiring)
