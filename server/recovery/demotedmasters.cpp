@@ -175,8 +175,8 @@ void DemotedMasters::startGuard(const ServerPtr &demoted)
         closed(key);
         m_post([this, key, ended] { m_work.recordClosed(key, ended); });
     };
-    guard =
-        m_work.guard(demoted, {isClosed, [this](const InstanceKey &key, const QString &why) { hindered(key, why); }});
+    guard = m_work.guard(demoted, m_replaced.contains(demoted->key()) ? FenceReason::Replacement : FenceReason::Records,
+                         {isClosed, [this](const InstanceKey &key, const QString &why) { hindered(key, why); }});
 }
 
 std::shared_ptr<MasterGuard> DemotedMasters::takeGuard(const InstanceKey &key)

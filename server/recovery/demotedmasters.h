@@ -12,6 +12,12 @@
 
 namespace baton {
 
+/// Why a server is to be made read-only.
+enum class FenceReason {
+    Replacement, ///< this process is replacing it, so the cluster's record may still name it as the master
+    Records,     ///< marks or records show that it was replaced, which an adoption can end at any moment
+};
+
 /// The work on servers and records that keeping demoted masters read-only takes. Any thread; every function may block.
 class DemotedMasterWork
 {
@@ -22,7 +28,8 @@ public:
     /// Whether a plan has given up promoting it, so that it may still become writable. It is then treated as an old master.
     virtual bool isPromotionInDoubt(const InstanceKey &server) const = 0;
     /// Begins to make it read-only, even while it is away. That goes on until it holds or the guard is finished.
-    virtual std::unique_ptr<MasterGuard> guard(const ServerPtr &demoted, MasterGuard::Callbacks callbacks) const = 0;
+    virtual std::unique_ptr<MasterGuard> guard(const ServerPtr &demoted, FenceReason reason,
+                                               MasterGuard::Callbacks callbacks) const = 0;
     /// Records that it was made read-only, and which transactions it has that its successor lacks.
     virtual void recordClosed(const InstanceKey &demoted, const WritingEnded &ended) const = 0;
     /// The same for a master that was read-only when this process saw it first, unless an earlier process has recorded it.

@@ -165,20 +165,22 @@ Status Recoverer::endGivenUpRequests(const InstanceKey &key, Session &link) cons
     return !taken.ok() && isConnectionError(taken.error().native) ? taken.error() : Status(Done{});
 }
 
-std::unique_ptr<MasterGuard> Recoverer::guard(const ServerPtr &demoted, MasterGuard::Callbacks callbacks) const
+std::unique_ptr<MasterGuard> Recoverer::guard(const ServerPtr &demoted, FenceReason reason,
+                                              MasterGuard::Callbacks callbacks) const
 {
     LinkOptions options = settings()->link;
     options.patient = true;
     options.fenced = ServerIdentity::of(demoted->instance);
     options.readTimeoutSeconds = kEndWritingSeconds;
-    const auto endWriting = [this](const Server &server, Session &link, const InTheWay &inTheWay) {
-        return close(server, link, inTheWay);
+    const auto endWriting = [this, reason](const Server &server, Session &link, const InTheWay &inTheWay) {
+        return close(server, reason, link, inTheWay);
     };
     return std::make_unique<DemotedMasterGuard>(demoted, m_parts.connect(demoted->key(), options), endWriting,
                                                 std::move(callbacks));
 }
 
-Result<WritingEnded> Recoverer::close(const Server &demoted, Session &link, const InTheWay &inTheWay) const
+Result<WritingEnded> Recoverer::close(const Server &demoted, FenceReason reason, Session &link,
+                                      const InTheWay &inTheWay) const
 {
     const auto settings = m_settings.get();
     const bool byHand = isFenced(demoted.marks) && !isLostInRecovery(demoted.marks);
@@ -199,7 +201,7 @@ Result<WritingEnded> Recoverer::close(const Server &demoted, Session &link, cons
             return WritingEnded{demoted.instance, QStringLiteral("left as it is"), false};
     }
     BATON_CHECK(link.open());
-    if (!isFenced(demoted.marks) && isMasterAgain(demoted.key()))
+    if (!isFenced(demoted.marks) && isMasterAgain(demoted.key(), reason))
         return WritingEnded{demoted.instance, QStringLiteral("left as it is"), false};
     const auto fence = [&] {
         return endWriting(link, recordedIdentity(clusterOf(demoted.key()), demoted),
@@ -314,12 +316,14 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
 }
 
 /// Whether a person has promoted an old master, or a candidate that Baton has given up. While the recorded master is known to take writes, no question delays the fence.
-bool Recoverer::isMasterAgain(const InstanceKey &key) const
+bool Recoverer::isMasterAgain(const InstanceKey &key, FenceReason reason) const
 {
     const FleetPtr fleet = m_parts.watch.fleet();
     const ClusterPtr cluster = fleet->clusterOf(key);
-    if (!cluster || !cluster->record || cluster->record->master == key)
+    if (!cluster || !cluster->record)
         return false;
+    if (cluster->record->master == key)
+        return cluster->record->isAdopted && reason == FenceReason::Records;
     if (const ServerPtr master = fleet->find(cluster->record->master); master && isWritableMaster(*master))
         return false;
     ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);

@@ -96,7 +96,8 @@ public:
     bool standsReplaced(const InstanceKey &key) const;
     bool isHarmless(const Server &demoted) const override;
     bool isPromotionInDoubt(const InstanceKey &server) const override;
-    std::unique_ptr<MasterGuard> guard(const ServerPtr &demoted, MasterGuard::Callbacks callbacks) const override;
+    std::unique_ptr<MasterGuard> guard(const ServerPtr &demoted, FenceReason reason,
+                                       MasterGuard::Callbacks callbacks) const override;
     void recordClosed(const InstanceKey &demoted, const WritingEnded &ended) const override;
     void recordFound(const Server &demoted) const override;
     void reopen(const InstanceKey &master) const override;
@@ -116,7 +117,8 @@ public:
     void stopSoon() { m_stopping = true; }
 
 private:
-    Result<WritingEnded> close(const Server &demoted, Session &link, const InTheWay &inTheWay) const;
+    Result<WritingEnded> close(const Server &demoted, FenceReason reason, Session &link,
+                               const InTheWay &inTheWay) const;
     struct Forecast;
     Forecast forecast(const Planner &planner, const Finding &finding, const ClusterPtr &cluster, const Policy &policy,
                       const std::optional<RecoveryOrder> &order) const;
@@ -144,7 +146,7 @@ private:
     void noteReceiverTest(const InstanceKey &replica, const Status &restarted, bool wasConnected) const;
     ServerPtr asNow(const InstanceKey &key) const;
     Status endGivenUpRequests(const InstanceKey &key, Session &link) const;
-    bool isMasterAgain(const InstanceKey &key) const;
+    bool isMasterAgain(const InstanceKey &key, FenceReason reason) const;
     bool isWrittenAbove(const InstanceKey &key) const;
     std::optional<ClusterMember> formerMasterEntry(const InstanceKey &key) const;
     std::optional<Recovery> lastRecoveryOf(const InstanceKey &key) const;

@@ -26,8 +26,10 @@ public:
     void testReceiver(const ClusterPtr &, const InstanceKey &replica) override { note(u"restart", replica.host); }
     bool isHarmless(const Server &) const override { return harmless; }
     bool isPromotionInDoubt(const InstanceKey &) const override { return inDoubt; }
-    std::unique_ptr<MasterGuard> guard(const ServerPtr &demoted, MasterGuard::Callbacks callbacks) const override
+    std::unique_ptr<MasterGuard> guard(const ServerPtr &demoted, FenceReason reason,
+                                       MasterGuard::Callbacks callbacks) const override
     {
+        fenceReason = reason;
         note(u"guard", demoted->key().host);
         return std::make_unique<WrittenGuard>(*this, demoted->key(), std::move(callbacks));
     }
@@ -50,6 +52,7 @@ public:
     bool isGuarding(const InstanceKey &key) const { return m_guards.contains(key); }
     /// The guards end, as if each had found its server read-only, without telling.
     void forgetGuards() { m_guards.clear(); }
+    mutable std::optional<FenceReason> fenceReason; ///< of the newest guard
     InstanceKey successor;
     bool haveClosed = false; ///< the guards have made their servers read-only
     bool harmless = false;   ///< by the records every server may take writes

@@ -467,6 +467,15 @@ private Q_SLOTS:
         QCOMPARE(room.actions.take(), QString());
     }
 
+    void aGuardIsToldWhetherThisProcessReplacesTheServer()
+    {
+        Returned marked, replaced;
+        marked.demoted.look(marked.marked().story.cluster(), true, marked.story.now());
+        QCOMPARE(marked.actions.fenceReason, FenceReason::Records);
+        replaced.demoted.replaced(replaced.old(), true);
+        QCOMPARE(replaced.actions.fenceReason, FenceReason::Replacement);
+    }
+
     /// Its fence ends while other servers are still being looked up.
     void oneThatIsSparedBeforeItsTurnGetsNoGuard()
     {

@@ -48,11 +48,11 @@ class TstReturningMasters : public QObject
         duty.watch.round();
     }
     /// Whether it takes writes once a guard has done its work.
-    static bool writesAfterGuard(Duty &duty, const Server &master)
+    static bool writesAfterGuard(Duty &duty, const Server &master, FenceReason reason = FenceReason::Records)
     {
         std::atomic<bool> isSpared = false; // the guard of a stranger keeps trying
         const std::unique_ptr<MasterGuard> guard = duty.recoverer.guard(
-            std::make_shared<const Server>(master),
+            std::make_shared<const Server>(master), reason,
             {[](const InstanceKey &, const WritingEnded &) {},
              [&isSpared](const InstanceKey &, const QString &why) { isSpared = why.contains(u"left alone"); }});
         const bool ended = test::waitUntil([&] { return guard->isOver() || isSpared; });
@@ -130,6 +130,25 @@ private Q_SLOTS:
             duty.watch.readMarks([&marks] { return marks; });
             duty.kill(u"b"_s);
             QCOMPARE(writesAfterGuard(duty, *duty.server("a")), what != u"returned");
+        }
+    }
+
+    /// The guard knows the server as it was before the adoption.
+    void anAdoptedMasterIsFencedOnlyByItsOwnFailover()
+    {
+        for (const bool isAdopted : {true, false}) {
+            for (const FenceReason reason : {FenceReason::Records, FenceReason::Replacement}) {
+                Duty duty;
+                Server master = *duty.server("a");
+                master.marks.downtime = lost();
+                ClusterRecord cluster = *recordUpdates(*duty.watch.fleet(), duty.clock.wall())[0][0].after;
+                cluster.isAdopted = isAdopted;
+                FleetMarks marks;
+                marks.records.insert(cluster.id, std::make_shared<const ClusterRecord>(cluster));
+                duty.watch.readMarks([&marks] { return marks; });
+                duty.watch.round();
+                QCOMPARE(writesAfterGuard(duty, master, reason), isAdopted && reason == FenceReason::Records);
+            }
         }
     }
 
