@@ -203,10 +203,11 @@ Result<WritingEnded> Recoverer::close(const Server &demoted, FenceReason reason,
     BATON_CHECK(link.open());
     if (!isFenced(demoted.marks) && isMasterAgain(demoted.key(), reason))
         return WritingEnded{demoted.instance, QStringLiteral("left as it is"), false};
+    const FenceOptions options{.withSuper = settings->policy.useSuperReadOnly,
+                               .hasRejoined = follows && !byHand && reason == FenceReason::Records};
     const auto fence = [&] {
         return endWriting(link, recordedIdentity(clusterOf(demoted.key()), demoted),
-                          m_parts.connect(demoted.key(), withShortTimeout(settings->link)),
-                          settings->policy.useSuperReadOnly, inTheWay);
+                          m_parts.connect(demoted.key(), withShortTimeout(settings->link)), options, inTheWay);
     };
     BATON_TRY(ended, fence());
     // Only now, because the fence races with the clients of a server that has just started.

@@ -111,8 +111,9 @@ Attempts::End IsolationFence::close(const Cluster &cluster, const QList<Instance
     // One that another node or an operator has closed is not this node's to open.
     if (saysReadOnly(*link))
         return {};
-    const Result<WritingEnded> ended = endWriting(
-        *link, master->instance, connect(), m_policy.get()->useSuperReadOnly, [](const QString &) {}, kClosingSeconds);
+    const Result<WritingEnded> ended =
+        endWriting(*link, master->instance, connect(), {m_policy.get()->useSuperReadOnly, kClosingSeconds},
+                   [](const QString &) {});
     if (ended.ok() || isConnectionError(ended.error().native)) { // then perhaps only the answer was lost
         const bool isSeen = ended.ok() && ended->instance.readOnly;
         const ClosedMaster closed{key, m_parts.clock.wall(), isSeen ? digestOfWrites(ended->instance) : QString(),

@@ -45,7 +45,7 @@ bool waitsBehindCommits(StepKind kind)
     return kind == FlushLogs || kind == PurgeLogs || kind == InjectEmpty || kind == ReleaseCommits;
 }
 
-Status releaseKilledCommits(Session &session, const Instance &master, int patienceSeconds)
+Status releaseKilledCommits(Session &session, const Instance &master, int patienceSeconds, bool staysOff)
 {
     BATON_CHECK(checkNoXProtocolClient(session, master.version));
     BATON_TRY(sessions, sessionsOf(session));
@@ -64,9 +64,12 @@ Status releaseKilledCommits(Session &session, const Instance &master, int patien
                                          u"STATE LIKE 'Waiting for%lock' AND TIME <= "_s
                                              + QString::number(std::max(1, patienceSeconds - kMarginSeconds)));
     const bool sourceWords = master.semiSync.sourceWords;
-    (void)session.execute(QStringList{failUnless(stillWaits), ReplicationWords::setSemiSyncMaster(sourceWords, false),
-                                      u"DO SLEEP(0.25)"_s, ReplicationWords::setSemiSyncMaster(sourceWords, true)}
-                              .join(u"; "));
+    QStringList request{failUnless(stillWaits), ReplicationWords::setSemiSyncMaster(sourceWords, false),
+                        u"DO SLEEP(0.25)"_s};
+    if (staysOff)
+        request << failUnless(u"@@GLOBAL.read_only = 0"_s);
+    request << ReplicationWords::setSemiSyncMaster(sourceWords, true);
+    (void)session.execute(request.join(u"; "));
     return Done{};
 }
 

@@ -15,8 +15,9 @@ bool waitsBehindCommits(StepKind kind);
 
 /// For a MySQL on which SET read_only waits behind such commits, which go on waiting after KILL. It kills every session that still commits,
 /// also one of Baton's own account, which applications may share, and then switches semi-sync off for a moment. An error if a client could
-/// be told all the same that its commit succeeded. `patienceSeconds` is the lock_wait_timeout of that SET.
-Status releaseKilledCommits(Session &session, const Instance &master, int patienceSeconds);
+/// be told all the same that its commit succeeded. `patienceSeconds` is the lock_wait_timeout of that SET. With `staysOff`,
+/// semi-sync is switched on again only if the server is still writable.
+Status releaseKilledCommits(Session &session, const Instance &master, int patienceSeconds, bool staysOff = false);
 
 /// To begin a request that kills this session or its statement, whose commit may have begun to wait since Baton has looked.
 QString failIfAwaitsAcknowledgement(qint64 id);

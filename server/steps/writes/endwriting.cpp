@@ -28,9 +28,9 @@ QString conditionFor(const Instance &demoted)
 }
 
 /// Sets read_only only if the server has the demoted master's server_uuid, or else its server_id; on any other server the variable keeps its value.
-QString readOnlyIf(const Instance &demoted, bool withSuper, int patienceSeconds)
+QString readOnlyIf(const Instance &demoted, const FenceOptions &options)
 {
-    const bool super = (withSuper && dialectFor(demoted.version).superReadOnly) || closesToAll(demoted.version);
+    const bool super = (options.withSuper && dialectFor(demoted.version).superReadOnly) || closesToAll(demoted.version);
     const auto set = [&demoted](const QString &variable) {
         const QString wanted = demoted.serverId == 0
             ? QStringLiteral("1")
@@ -41,24 +41,28 @@ QString readOnlyIf(const Instance &demoted, bool withSuper, int patienceSeconds)
         return QStringLiteral("; SET GLOBAL %1 = %2").arg(variable, wanted);
     };
     // Both, for the reason that ReplicationWords::setReadOnly() gives.
-    return QStringLiteral("SET SESSION lock_wait_timeout = %1").arg(patienceSeconds)
+    return QStringLiteral("SET SESSION lock_wait_timeout = %1").arg(options.patienceSeconds)
         + (super ? set(QStringLiteral("super_read_only")) : QString()) + set(QStringLiteral("read_only"));
 }
 
 /// Switches semi-sync off for a moment, because a session that was ended goes on waiting for its acknowledgement inside MySQL, and holds
 /// up read_only. It does so only if no client can hear of such a commit any more.
-void liftSemiSync(ServerJob &job, const std::future<Status> &pending, int patienceSeconds, const InTheWay &inTheWay)
+void liftSemiSync(ServerJob &job, const std::future<Status> &pending, const FenceOptions &options,
+                  const InTheWay &inTheWay)
 {
     const SemiSync &semiSync = job.instance.semiSync;
     if (!job.look().ok() || !dialectFor(job.instance.version).semiSyncHoldsReadOnly || !semiSync.masterEnabled
         || pending.wait_for(200ms) == std::future_status::ready)
         return;
-    if (const Status released = releaseKilledCommits(job.link, job.instance, patienceSeconds); !released.ok())
+    const bool staysOff = options.hasRejoined && job.instance.isReplica();
+    if (const Status released = releaseKilledCommits(job.link, job.instance, options.patienceSeconds, staysOff);
+        !released.ok())
         inTheWay(released.error().message);
 }
 
 /// Ends the sessions that the pending statement waits for, until it succeeds or gives up. Returns how many were ended.
-int clearTheWay(ServerJob &job, const std::future<Status> &pending, int patienceSeconds, const InTheWay &inTheWay)
+int clearTheWay(ServerJob &job, const std::future<Status> &pending, const FenceOptions &options,
+                const InTheWay &inTheWay)
 {
     constexpr Duration kSurelyClosed = 300ms; // then no new commit can begin, even if the server does not show that
     int ended = 0;
@@ -73,7 +77,7 @@ int clearTheWay(ServerJob &job, const std::future<Status> &pending, int patience
         if (!sessions->remaining.isEmpty())
             inTheWay(nameSessions(sessions->remaining));
         else if (sessions->complete)
-            liftSemiSync(job, pending, patienceSeconds, inTheWay);
+            liftSemiSync(job, pending, options, inTheWay);
     }
     return ended;
 }
@@ -104,18 +108,16 @@ bool closesToAll(const ServerVersion &version)
 }
 
 Result<WritingEnded> endWriting(Session &link, const Instance &demoted, std::unique_ptr<Session> another,
-                                bool withSuper, const InTheWay &inTheWay, int patienceSeconds)
+                                const FenceOptions &options, const InTheWay &inTheWay)
 {
     BATON_CHECK(link.open());
     ServerJob job(demoted.key, std::move(another));
     job.instance = demoted;
     int ended = 0;
     const auto makeReadOnly = [&](const Instance &server) -> Status {
-        std::future<Status> pending =
-            std::async(std::launch::async, [&link, statement = readOnlyIf(server, withSuper, patienceSeconds)] {
-                return link.execute(statement);
-            });
-        ended += clearTheWay(job, pending, patienceSeconds, inTheWay);
+        std::future<Status> pending = std::async(
+            std::launch::async, [&link, statement = readOnlyIf(server, options)] { return link.execute(statement); });
+        ended += clearTheWay(job, pending, options, inTheWay);
         const Status done = pending.get();
         // The second connection is open only if the server has responded while the statement waited.
         const bool mayStillWait = !done.ok() && isConnectionError(done.error().native) && job.link.opened();

@@ -24,6 +24,13 @@ bool closesToAll(const ServerVersion &version);
 /// The read timeout that the link for endWriting() needs, in seconds.
 constexpr int kEndWritingSeconds = 65;
 
+struct FenceOptions {
+    bool withSuper = false;
+    int patienceSeconds = kEndWritingSeconds - 5;
+    /// It replicates from its successor, and the fence is not rolled back. Semi-sync as a master would only block its SQL thread.
+    bool hasRejoined = false;
+};
+
 /// Called with the sessions that keep a server from becoming read-only, about every second until it is.
 using InTheWay = std::function<void(const QString &sessions)>;
 
@@ -40,6 +47,6 @@ using InTheWay = std::function<void(const QString &sessions)>;
 /// Needs CONNECTION_ADMIN and SYSTEM_VARIABLES_ADMIN (MariaDB: CONNECTION ADMIN, READ_ONLY ADMIN). Seen on MariaDB 10.11 and
 /// MySQL 9.7. Once connected, it blocks for at most `patienceSeconds`; only the sessions that it waits for can write meanwhile.
 Result<WritingEnded> endWriting(Session &link, const Instance &demoted, std::unique_ptr<Session> another,
-                                bool withSuper, const InTheWay &inTheWay, int patienceSeconds = kEndWritingSeconds - 5);
+                                const FenceOptions &options, const InTheWay &inTheWay);
 
 } // namespace baton

@@ -256,9 +256,9 @@ StepOutcome endWriting(ServerJob &job, const ServerJobs::Line &another, const Po
     constexpr int kLongest = 8;
     const int patience = std::clamp(another.options.readTimeoutSeconds - 2, 1, kLongest);
     QString inTheWay;
-    const Result<WritingEnded> fenced = endWriting(
-        job.link, job.instance, another.connect(), policy.useSuperReadOnly,
-        [&inTheWay](const QString &sessions) { inTheWay = sessions; }, patience);
+    const Result<WritingEnded> fenced =
+        endWriting(job.link, job.instance, another.connect(), {policy.useSuperReadOnly, patience},
+                   [&inTheWay](const QString &sessions) { inTheWay = sessions; });
     (void)job.link.execute(QStringLiteral("SET SESSION lock_wait_timeout = DEFAULT"));
     if (fenced.ok())
         return {Done{}, endOpenTransactions(job.link, IdleReaders::Spared, fenced->text)};

@@ -105,6 +105,29 @@ class Restarting(WithJobs, Switcher):
         self.await_no_downtime("n1")
 
 
+class RestartedAsSemiSyncMaster(Switcher):
+    """The old master starts writable and as a semi-sync master, so its SQL thread waits and holds up the fence."""
+
+    flavors, semi_sync = ("mysql84",), True
+
+    def test_the_fence_leaves_semi_sync_off_on_an_old_master_that_has_rejoined(self):
+        old, new, _ = self.sb.nodes
+        self.move(AUTO, "n1", "n2")
+        self.assert_master("n2")
+        self.baton.stop()
+        old.fault("stop")
+        old.argv = [*old.argv, "--read-only=0", "--super-read-only=0"]
+        old.fault("start")
+        new.sql("INSERT INTO test_baton.acknowledged VALUES (1, 0)")
+        process.wait_until(lambda: old.sql("SELECT 1 FROM information_schema.PROCESSLIST WHERE STATE LIKE 'Waiting for semi-sync%'"),
+                           LIMIT, "its SQL thread does not wait")
+        self.baton.start()
+        self.wait(lambda: f"the demoted master {old.address} is back: made read-only" in self.baton.log_text(), LIMIT, "it is not fenced")
+        self.assertEqual((servers.writeable(old), servers.waits_for_replicas(old)), (False, False))
+        new.sql("INSERT INTO test_baton.acknowledged VALUES (2, 0)")
+        self.wait(lambda: servers.rows_of(old) == {1, 2}, LIMIT, "it does not apply the master's writes")
+
+
 class WhileTheHookRuns(WithJobs, Switcher):
     """The hook restarts its server once `may_restart` exists, and fails once `may_fail` does."""
 

@@ -322,8 +322,8 @@ private Q_SLOTS:
         demoted.serverId = before.serverId;
         demoted.version = ServerVersion::parse(before.isMariaDb() ? u"10.11.19-MariaDB"_s : u"9.7.4"_s);
         const auto link = stage.fleet.connect(before.key);
-        const auto ended = endWriting(
-            *link, demoted, stage.fleet.connect(before.key), false, [](const QString &) {}, 1);
+        const auto ended =
+            endWriting(*link, demoted, stage.fleet.connect(before.key), {false, 1}, [](const QString &) {});
         QVERIFY(ended.ok() && ended->instance.readOnly);
         QCOMPARE(stage.fleet.write(u"a"_s), 0);
         QCOMPARE(stage.fleet.write(u"a"_s, 1, true), int(before.isMariaDb())); // it has no super_read_only
@@ -400,8 +400,7 @@ private Q_SLOTS:
         demoted.key = address;
         demoted.serverId = 99;
         demoted.version = ServerVersion::parse(flavorOfRun() == Flavor::MySQL ? u"9.7.4"_s : u"10.11.19-MariaDB"_s);
-        const auto ended = endWriting(
-            *link, demoted, stage.fleet.connect(address), true, [](const QString &) {}, 1);
+        const auto ended = endWriting(*link, demoted, stage.fleet.connect(address), {true, 1}, [](const QString &) {});
         QVERIFY(!ended.ok());
         QVERIFY2(ended.error().message.contains(u"another server responds there now"),
                  qPrintable(ended.error().message));

@@ -101,6 +101,19 @@ private Q_SLOTS:
         QVERIFY(request.at(1).endsWith(u"_enabled = OFF") && request.last().endsWith(u"_enabled = ON"));
     }
 
+    void semiSyncStaysOffOnlyIfThatIsWantedAndTheServerIsReadOnly()
+    {
+        for (const bool staysOff : {false, true}) {
+            ScriptedSession session;
+            session.then({ResultSet()});
+            list(session, {m_leader, m_fence});
+            QVERIFY(releaseKilledCommits(session, mySql84(), 60, staysOff).ok());
+            QStringList request = session.asked().last().split(u"; "_s);
+            QVERIFY(request.takeLast().endsWith(u"_enabled = ON"));
+            QCOMPARE(request.last().contains(u"@@GLOBAL.read_only = 0"), staysOff);
+        }
+    }
+
     void semiSyncStaysOnWhenNothingKeepsNewWritesOut()
     {
         ScriptedSession session;
