@@ -36,6 +36,7 @@ need_gcc() {
     compiler=$toolchain/gcc/bin/$(uname -m)-conda-linux-gnu-${name#*:}
     printf '#!/bin/sh\nexec %q --sysroot=/ "$@"\n' "$compiler" >"$toolchain/bin/${name%:*}"
     chmod +x "$toolchain/bin/${name%:*}"
+    touch --reference="$compiler" "$toolchain/bin/${name%:*}" # ccache knows a compiler by its file's time
   done
 }
 

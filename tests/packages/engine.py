@@ -147,7 +147,7 @@ def _make_base_images(own: Node) -> None:
 
 
 def _build_baton(own: Node) -> None:
-    """The build stage begins with the compiler cache of the last run, or else with the host's, which the suite `install` fills."""
+    """The build stage begins with the compiler cache of the last run, or else with the host's, which the suite `image` fills."""
     if own.attempt("docker image inspect localhost/builder").returncode:
         cache = Host().attempt("ccache --get-config cache_dir").stdout.strip()
         if os.path.isdir(cache):
