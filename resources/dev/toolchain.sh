@@ -36,7 +36,8 @@ need_gcc() {
     compiler=$toolchain/gcc/bin/$(uname -m)-conda-linux-gnu-${name#*:}
     printf '#!/bin/sh\nexec %q --sysroot=/ "$@"\n' "$compiler" >"$toolchain/bin/${name%:*}"
     chmod +x "$toolchain/bin/${name%:*}"
-    touch --reference="$compiler" "$toolchain/bin/${name%:*}" # ccache knows a compiler by its file's time
+    # ccache identifies a compiler by the time of this file. Docker's images keep only whole seconds.
+    touch --date="@$(stat --dereference --format=%Y "$compiler")" "$toolchain/bin/${name%:*}"
   done
 }
 
