@@ -91,8 +91,10 @@ class Percona(BesideMySql):
             self.assertEqual(self.api(pod, f"tags/{TAG}"), ["kept=yes"])
 
     def play_calls(self, pod: str) -> None:
-        self.assertIn("no such host", self.api(pod, "discover/shop-nowhere/3306")["Message"])
-        self.assertIn("i/o timeout", self.api(pod, "discover/10.96.255.254/3306")["Message"])
+        for host, error in (("shop-nowhere", "no such host"), ("10.96.255.254", "i/o timeout")):
+            message = self.api(pod, f"discover/{host}/3306")["Message"]
+            if error not in message:
+                self.fail(f"discover/{host}: {message}\n{self.logs()}")
         self.assertEqual(self.api(pod, "master/shop.default")["InstanceAlias"], SERVERS[0])
         self.assertEqual(sorted(one["InstanceAlias"] for one in self.api(pod, "cluster/shop.default")), list(SERVERS))
         for path in (f"stop-replica/{name_of(SERVERS[2])}/3306", f"start-replica/{name_of(SERVERS[2])}/3306",
