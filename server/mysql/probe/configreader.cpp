@@ -95,7 +95,7 @@ private:
             return answer.sets.last();
         }
         ServerConfig::Failure failure{answer.error ? answer.error->message
-                                                   : u"no rows from "_s + sql.section(u" WHERE"_s, 0, 0)};
+                                                   : Phrase(u"no rows from "_s + sql.section(u" WHERE"_s, 0, 0))};
         if (answer.error && isConnectionError(answer.error->native))
             m_lost = answer.error;
         if (answer.error && isMissingPrivilege(answer.error->native) && !privilege.isEmpty()) {
